@@ -22,8 +22,8 @@ final class DetailsArgument {
         return !details;
     }
 
-    /** Prints the results of a finished run. */
-    void print(
+    /** Prints the results of a finished run, and returns the verdict on a real overlay, if it is still to be printed. */
+    String print(
             RunFolder run,
             String reference,
             List<String> policyNotes,
@@ -42,7 +42,7 @@ final class DetailsArgument {
         }
         out.print(
                 switch (format) {
-                    case TABLE -> output.table(policyNotes);
+                    case TABLE -> output.table(policyNotes, messages.isTerse());
                     case MARKDOWN -> output.markdown();
                     case CSV -> output.csv();
                     case JSON -> output.json();
@@ -51,5 +51,6 @@ final class DetailsArgument {
             policyNotes.forEach(messages::note);
         }
         out.flush();
+        return format == ResultTable.Format.TABLE ? output.verdict() : "";
     }
 }

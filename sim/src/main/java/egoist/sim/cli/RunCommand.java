@@ -6,7 +6,6 @@ import egoist.cli.internal.Terminal;
 import egoist.program.internal.ScriptProgram;
 import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Durations;
-import egoist.sim.deploy.internal.DeployAdvice;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.network.internal.HostDelays;
@@ -16,7 +15,6 @@ import egoist.sim.realtime.internal.Host;
 import egoist.sim.realtime.internal.Hosts;
 import egoist.sim.realtime.internal.LiveModule;
 import egoist.sim.realtime.internal.LostHostException;
-import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.Assertions;
 import egoist.sim.report.results.ResultFolder;
@@ -147,6 +145,7 @@ final class RunCommand implements Callable<Integer> {
 
     private final @Nullable Engine given;
     private final long heapBytes;
+    private boolean terse;
 
     /**
      * Creates the command.
@@ -165,6 +164,12 @@ final class RunCommand implements Callable<Integer> {
     RunCommand(@Nullable Engine given, long heapBytes) {
         this.given = given;
         this.heapBytes = heapBytes;
+    }
+
+    /** Limits the default output to the warnings and the short answer, as {@code what-if} prints them. */
+    RunCommand terse() {
+        terse = true;
+        return this;
     }
 
     @Override
@@ -338,7 +343,7 @@ final class RunCommand implements Callable<Integer> {
             return ExitCodes.OK;
         }
         before.check();
-        RunMessages messages = new RunMessages(spec.commandLine().getErr(), quiet);
+        RunMessages messages = new RunMessages(spec.commandLine().getErr(), quiet, terse && details.isBrief());
         boolean earlier = Files.exists(job.directory.resolve(Manifest.FILE));
         String kept = RunFolder.keptByAnotherBuild(job.directory, job.keys);
         try (RunFolder folder = RunFolder.open(job.directory, job.asked, job.sweep, job.keys)) {
@@ -403,14 +408,13 @@ final class RunCommand implements Callable<Integer> {
             folder.finish(run.reference(), rows, watch.seconds(), interrupted);
             // The summary of the run comes first, so that a terminal ends with the answer.
             messages.close(job.sweep, folder, run, watch.seconds(), failFast, interrupted);
-            details.print(folder, run.reference(), job.asked.policyNotes(job.sweep), output.format(), out, messages);
+            String verdict = details.print(
+                    folder, run.reference(), job.asked.policyNotes(job.sweep), output.format(), out, messages);
             messages.printNotes(folder, details.isBrief());
             boolean holds = messages.check(Assertions.check(job.sweep.base(), new ResultFolder(job.directory)));
             messages.report(folder);
-            if (output.format() == ResultTable.Format.TABLE && run.complete()) {
-                DeployAdvice.of(job.sweep, new ResultFolder(job.directory), ScenarioArguments::quoted)
-                        .ifPresent(advice -> advice.print(out));
-            }
+            out.print(verdict);
+            out.flush();
             int outcome = interrupted ? ExitCodes.INTERRUPTED : outcome(job.grid, folder, run.complete(), messages);
             return outcome == ExitCodes.OK && !holds ? SimExitCodes.FAILED : outcome;
         } finally {

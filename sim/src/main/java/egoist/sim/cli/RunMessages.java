@@ -44,6 +44,7 @@ import java.util.stream.Stream;
 final class RunMessages {
     private final PrintWriter err;
     private final boolean quiet;
+    private final boolean terse;
     private final Set<String> shown = new HashSet<>();
     private boolean liveSideBySide;
 
@@ -53,8 +54,18 @@ final class RunMessages {
      * @param quiet whether to print only errors and assertions
      */
     RunMessages(PrintWriter err, boolean quiet) {
+        this(err, quiet, false);
+    }
+
+    /** @param terse whether to leave out the lines that only describe the run */
+    RunMessages(PrintWriter err, boolean quiet, boolean terse) {
         this.err = err;
         this.quiet = quiet;
+        this.terse = terse;
+    }
+
+    boolean isTerse() {
+        return terse;
     }
 
     static String cells(long count) {
@@ -88,7 +99,7 @@ final class RunMessages {
 
     /** Prints the path of the report, which a run has if any cell has finished. */
     void report(RunFolder folder) {
-        if (!quiet && folder.finished() > 0) {
+        if (!quiet && !terse && folder.finished() > 0) {
             always("report: " + folder.directory().resolve(HtmlReport.FILE) + "\n");
         }
     }
@@ -108,6 +119,15 @@ final class RunMessages {
      */
     void introduce(Sweep sweep, int cells, int known, boolean earlier, String place, Path directory) {
         Scenario scenario = sweep.base();
+        if (terse) {
+            sweep.data()
+                    .forEach(file -> file.understood()
+                            .warnings()
+                            .forEach(warning ->
+                                    Terminal.say(err, "warning: " + file.file().getFileName() + ": " + warning)));
+            notes(sweep).forEach(this::info);
+            return;
+        }
         if (known > 0) {
             info(
                     cells == 1
@@ -202,6 +222,10 @@ final class RunMessages {
 
     /** Prints the closing summary of a run. */
     void close(Sweep sweep, RunFolder folder, SweepRun run, double seconds, boolean failFast, boolean interrupted) {
+        if (terse && run.complete()) {
+            info("report: " + folder.directory().resolve(HtmlReport.FILE));
+            return;
+        }
         if (!run.speed().text().isEmpty()) {
             info(run.speed().text());
         }

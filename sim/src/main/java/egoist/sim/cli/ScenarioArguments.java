@@ -1,5 +1,6 @@
 package egoist.sim.cli;
 
+import egoist.cli.internal.Terminal;
 import egoist.config.Checked;
 import egoist.config.Problem;
 import egoist.config.Source;
@@ -67,7 +68,7 @@ final class ScenarioArguments {
 
     /** Quotes an argument for a POSIX shell, if necessary. */
     static String quoted(String argument) {
-        return argument.matches("[A-Za-z0-9_./:=,%+-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
+        return Terminal.quoted(argument);
     }
 
     /**

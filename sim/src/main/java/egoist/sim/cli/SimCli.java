@@ -42,6 +42,7 @@ import picocli.CommandLine.Spec;
             SchemaCommand.class,
             ConfigCommand.class,
             ExplainCommand.class,
+            WhatIfCommand.class,
             RecordCommand.class,
             MeasureCommand.class,
             ReplayCommand.class,
@@ -76,6 +77,7 @@ public final class SimCli implements Runnable {
           egoist sim run FILE        runs a scenario, and writes results and a report
           egoist sim list policies   lists the policies; also metrics, models, scenarios
           egoist sim init FILE       writes a commented scenario to start from
+          egoist sim what-if         finds a better policy for a running overlay
 
         Try:   egoist sim run scenarios/quickstart.yaml --set peers=30 --set k=2,4
         Help:  egoist sim --help, egoist sim run --help\
@@ -106,6 +108,7 @@ public final class SimCli implements Runnable {
           debug     Stop in one decision of a policy.
 
         Study a real overlay:
+          what-if   Advise whether to keep its policy, or to deploy another.
           record    Turn a running overlay into results and a scenario.
           measure   Run your own measures on a recording.
           replay    Replay a node's journal, and compare the outputs.

@@ -7,9 +7,11 @@ import egoist.sim.data.FileSummary;
 import egoist.sim.data.Forms;
 import egoist.sim.data.Measurements;
 import egoist.sim.data.Node;
+import egoist.sim.data.Understood;
 import egoist.sim.data.Wanted;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,12 +64,17 @@ final class Matrix {
 
     /** Returns a copy of this matrix with a note added to the description of how its file was read. */
     Matrix noted(String note) {
-        return read == null
-                ? this
-                : new Matrix(
-                        file,
-                        rows,
-                        new Measurements(read.nodes(), rows, read.understood().noted(note), read.diagonal()));
+        return read == null ? this : with(rows, understood -> understood.noted(note));
+    }
+
+    /** Returns a matrix of the same file and nodes with other values, and a changed description. */
+    Matrix with(int[][] values, UnaryOperator<Understood> change) {
+        return new Matrix(
+                file,
+                values,
+                read == null
+                        ? null
+                        : new Measurements(read.nodes(), values, change.apply(read.understood()), read.diagonal()));
     }
 
     Path file() {

@@ -8,6 +8,7 @@ import egoist.sim.data.FileSummary;
 import egoist.sim.data.StakeFile;
 import egoist.sim.dataset.DataSet;
 import egoist.sim.network.MatrixPlacement.Series;
+import egoist.sim.network.internal.LinkedPairs;
 import egoist.sim.network.internal.Nodes;
 import egoist.sim.random.SeedStreams;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * unchanged, with their asymmetry and triangle inequality violations. See {@link RowChoice} for pairs without a
  * measurement.
  */
-final class MatrixLatency implements LatencyModel {
+final class MatrixLatency implements LatencyModel, LinkedPairs {
     private static final Parameter COVERAGE = Parameter.number(
             "coverage",
             0.9,
@@ -184,6 +185,17 @@ final class MatrixLatency implements LatencyModel {
         return others.isEmpty() || others.size() == places.size()
                 ? this
                 : new MatrixLatency(parameters, series, accessMicros, countsFile, notes, others);
+    }
+
+    @Override
+    public LatencyModel linking(List<Link> links) {
+        List<Matrix> filled = series.matrices().stream()
+                .map(matrix -> MatrixGaps.filled(matrix, links))
+                .toList();
+        Series complete = new Series(filled, series.periodMicros(), series.repeats());
+        return complete.equals(series)
+                ? this
+                : new MatrixLatency(parameters, complete, accessMicros, countsFile, notes, Set.of());
     }
 
     private Matrix first() {

@@ -8,8 +8,10 @@ import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Durations;
 import egoist.sim.data.FileSummary;
 import egoist.sim.data.Understood;
+import egoist.sim.deploy.internal.DeployFacts;
 import egoist.sim.experiment.Cell;
 import egoist.sim.program.KeptProgram;
+import egoist.sim.report.compare.internal.AdviceText;
 import egoist.sim.report.internal.PolicyNotes;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
@@ -43,6 +45,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -66,6 +69,7 @@ public final class Manifest {
     private final ManifestPaths paths;
     private final List<Note> faultEffects;
     private final Map<String, List<Double>> massFailures = new LinkedHashMap<>();
+    private final Optional<Map<String, Object>> deployFacts;
     private final RunSpec spec;
     private final Sweep sweep;
     private final CellKeys keys;
@@ -89,6 +93,7 @@ public final class Manifest {
         this.sweep = sweep;
         this.keys = keys;
         this.paths = new ManifestPaths(directory);
+        this.deployFacts = DeployFacts.of(sweep);
         this.faultEffects = sweep.faultEffects();
         sweep.scenarios().forEach((point, scenario) -> {
             if (ScenarioChurn.hasTrace(scenario)) {
@@ -258,6 +263,7 @@ public final class Manifest {
                     OwnOutcome.RECORDERS,
                     RecordingPolicies.labels(sweep.scenarios().values()));
         }
+        deployFacts.ifPresent(facts -> document.put(AdviceText.FACTS, facts));
         document.put("only", spec.only());
         document.put("shard", spec.shard() == null ? "" : spec.shard().toString());
         document.put("until_ci", spec.untilCi());

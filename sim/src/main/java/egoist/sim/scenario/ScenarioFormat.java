@@ -123,6 +123,7 @@ public final class ScenarioFormat {
                         true,
                         "the wiring policies to compare"),
                 Key.of(TodaysLinks.parameter()),
+                Key.of(TodaysLinks.direction()),
                 TodaysRivals.key(),
                 GroupFormat.key(policy, churn(registries, programs), MAX_PEERS),
                 new Key(
@@ -249,7 +250,7 @@ public final class ScenarioFormat {
 
     private static Key degree() {
         String description =
-                "number of links per peer; several values make a grid; today: as many as in the row 'today', or "
+                "number of links per peer; several values make a grid; today: as many as in the row 'today' (an even number for two-way links), or "
                         + TodaysRivals.USUAL_DEGREES + " without its file";
         Parameter number = Parameter.integer("k", null, 1, MAX_PEERS - 1, description);
         return new Key("k", new Shape.Sweep(number, TodaysLinks.KEY, ""), null, true, description);

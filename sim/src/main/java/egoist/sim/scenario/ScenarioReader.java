@@ -220,6 +220,7 @@ public final class ScenarioReader {
     private Checked<Scenario> read(Path file, Source source, List<GivenSetting> given, Point point, List<Axis> axes) {
         Checked<Section> section = reader.readGiven(source, given);
         List<GivenSetting> all = new ArrayList<>(given);
+        boolean matched = section.value() != null && section.value().word("k") != null;
         if (section.value() != null && all.addAll(TodaysRivals.settings(section.value(), registries))) {
             section = reader.readGiven(source, all);
         }
@@ -248,7 +249,9 @@ public final class ScenarioReader {
             problems.addAll(MessagesBlock.problems(scenario, section.value()));
         }
         problems.addAll(GroupWorldChecks.problems(scenario, cells, runs));
-        scenario = problems.isEmpty() ? TodaysLinks.added(scenario, section.value(), registries, problems) : scenario;
+        scenario = problems.isEmpty()
+                ? TodaysLinks.added(scenario, section.value(), matched, registries, problems)
+                : scenario;
         checkAssertedPolicies(scenario, section.value(), problems);
         return problems.isEmpty() ? Checked.of(scenario) : Checked.failed(problems);
     }

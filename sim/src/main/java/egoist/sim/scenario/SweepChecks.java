@@ -7,6 +7,7 @@ import egoist.config.Section;
 import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.result.internal.Question;
 import egoist.sim.result.internal.ResultFile;
+import egoist.sim.scenario.internal.PresentOverlay;
 import egoist.sim.sweep.Condition;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,7 @@ final class SweepChecks {
             "seeds",
             "policies",
             TodaysLinks.KEY,
+            PresentOverlay.DIRECTION_KEY,
             TodaysRivals.BOTH_WAYS_KEY,
             "sweep",
             "where");

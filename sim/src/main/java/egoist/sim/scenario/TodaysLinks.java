@@ -8,6 +8,12 @@ import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.data.FileSummary;
+import egoist.sim.data.internal.Numbers;
+import egoist.sim.network.LatencyModel;
+import egoist.sim.network.Network;
+import egoist.sim.network.internal.LinkedPairs;
+import egoist.sim.network.internal.PeerResolver;
+import egoist.sim.scenario.internal.PresentOverlay;
 import egoist.sim.sweep.Point;
 import egoist.sim.wiring.internal.LinksFromFile;
 import java.nio.file.Files;
@@ -16,12 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The key {@code today}, which adds the present links of a real overlay to the policies. */
 final class TodaysLinks {
     /** The key, and the label of the added policy. */
-    static final String KEY = "today";
+    static final String KEY = PresentOverlay.TODAY;
 
     private TodaysLinks() {}
 
@@ -30,7 +35,15 @@ final class TodaysLinks {
                 KEY,
                 false,
                 "adds a row 'today' with a real overlay's links, if NAME.links.csv lies beside the delays NAME.csv; 'sim"
-                        + " record' and 'node measurements' write both");
+                        + " record' and 'node measurements' write both, and NAME.members.csv, which adds the running policy");
+    }
+
+    static Parameter direction() {
+        return Parameter.choice(
+                PresentOverlay.DIRECTION_KEY,
+                "one-way",
+                List.of("one-way", PresentOverlay.BOTH_WAYS),
+                "the direction in which each row of NAME.links.csv carries traffic");
     }
 
     /** Returns the delays of a scenario that asks for the row and names a file of its own. */
@@ -40,10 +53,12 @@ final class TodaysLinks {
         return wanted ? scenario.network().latency().data().stream().findFirst() : Optional.empty();
     }
 
-    static Path links(FileSummary delays) {
-        return delays.file()
-                .resolveSibling(String.valueOf(delays.file().getFileName()).replaceFirst("(?i)(\\.csv)?(\\.gz)?$", "")
-                        + ".links.csv");
+    private static Path links(FileSummary delays) {
+        return PresentOverlay.beside(delays, "links");
+    }
+
+    private static PresentOverlay overlay(Scenario scenario, FileSummary delays) {
+        return PresentOverlay.read(delays, scenario.setting(PresentOverlay.DIRECTION_KEY));
     }
 
     /** Returns why the row is left out; empty if it is not. */
@@ -76,43 +91,37 @@ final class TodaysLinks {
         if (!why.isEmpty()) {
             return List.of("the row '" + KEY + "' with the overlay's present links is left out: " + why);
         }
-        return TodaysRivals.beside(delays).stream()
-                .filter(rivals ->
-                        rivals.degrees().size() > 1 || !scenario.degrees().equals(rivals.degrees()))
-                .map(rivals -> "the row '" + KEY + "' has the same links whatever k is; "
-                        + (rivals.degrees().size() == 1
-                                ? "its rivals have as many only with k = " + rivals.degreesText()
-                                : "their number lies between those for k = "
-                                        + rivals.degreesText().replace(",", " and ")))
-                .toList();
+        TodaysRivals rivals = new TodaysRivals(overlay(scenario, delays));
+        int degree = rivals.degree(rivals.overlay().isBothWays());
+        return scenario.degrees().contains(degree)
+                ? List.of()
+                : List.of("the row '" + KEY
+                        + "' has the same links whatever k is; its rivals have as many only with k = " + degree);
     }
 
-    /** Returns the scenario with the row, if it asks for one and can have it. An unusable file becomes a problem. */
-    static Scenario added(Scenario scenario, Section section, ScenarioRegistries registries, List<Problem> problems) {
+    /**
+     * Returns the scenario with the row, if it asks for one and can have it. An unusable file becomes a problem.
+     *
+     * @param matched whether the scenario has {@code k: today}
+     */
+    static Scenario added(
+            Scenario scenario,
+            Section section,
+            boolean matched,
+            ScenarioRegistries registries,
+            List<Problem> problems) {
         FileSummary delays = delays(scenario).orElse(null);
-        if (delays == null
-                || !obstacle(scenario, delays).isEmpty()
-                || scenario.policies().stream()
-                        .anyMatch(policy -> policy.label().equals(KEY))) {
+        if (delays == null || !obstacle(scenario, delays).isEmpty()) {
             return scenario;
         }
-        Selection selection = new Selection(
-                "wirings",
-                KEY,
-                Map.of("file", links(delays), "links", "one-way", "numbers", "nodes", "any-degree", true));
         try {
-            WiringPolicy policy = selection.create(registries.policies());
-            LinksFromFile file = (LinksFromFile) policy;
-            SeedWorld world = new SeedWorld(scenario, scenario.peers().get(0), 0);
-            file.in(world.links(scenario.metrics().get(0).name(), 1, Point.NONE, world.peersWith(group -> true)));
-            List<Scenario.Chosen<WiringPolicy>> policies = new ArrayList<>(scenario.policies());
-            policies.add(new Scenario.Chosen<>(selection, policy));
-            return new ScenarioBuilder()
-                    .from(scenario)
-                    .policies(policies)
-                    .data(Stream.concat(scenario.data().stream(), Stream.of(file.summary()))
-                            .toList())
-                    .build();
+            PresentOverlay overlay = overlay(scenario, delays);
+            if (scenario.policies().stream().anyMatch(policy -> policy.label().equals(KEY))) {
+                return scenario;
+            }
+            Scenario extended = withRow(scenario, overlay, registries);
+            // All points of a sweep share one selection of cells, although they may be about different overlays.
+            return scenario.axes().isEmpty() ? new TodaysRivals(overlay).added(extended, matched) : extended;
         } catch (RefusalException e) {
             problems.add(section.problem(
                     ConfigCodes.FILE,
@@ -121,5 +130,58 @@ final class TodaysLinks {
                     "'--set " + KEY + "=false' leaves these links out"));
             return scenario;
         }
+    }
+
+    private static Scenario withRow(Scenario scenario, PresentOverlay overlay, ScenarioRegistries registries) {
+        String direction = scenario.setting(PresentOverlay.DIRECTION_KEY);
+        Selection selection = new Selection(
+                "wirings",
+                KEY,
+                Map.of("file", overlay.linkFile(), "links", direction, "numbers", "nodes", "any-degree", true));
+        WiringPolicy policy = selection.create(registries.policies());
+        LinksFromFile file = (LinksFromFile) policy;
+        SeedWorld world = new SeedWorld(scenario, scenario.peers().get(0), 0);
+        file.in(world.links(scenario.metrics().get(0).name(), 1, Point.NONE, world.peersWith(group -> true)));
+        List<Scenario.Chosen<WiringPolicy>> policies = new ArrayList<>(scenario.policies());
+        policies.add(new Scenario.Chosen<>(selection, policy));
+
+        Network given = scenario.network();
+        LatencyModel latency = withLinkedPairs(given.latency(), overlay, world.resolver());
+        List<FileSummary> data = new ArrayList<>(scenario.data());
+        data.replaceAll(read ->
+                given.latency().data().indexOf(read) == 0 ? latency.data().get(0) : read);
+        data.add(file.summary());
+        List<Path> files = new ArrayList<>(scenario.files());
+        overlay.members().ifPresent(members -> files.add(members.file()));
+        if (!latency.equals(given.latency())) {
+            files.add(overlay.linkFile());
+        }
+        return new ScenarioBuilder()
+                .from(scenario)
+                .policies(policies)
+                .network(new Network(
+                        latency,
+                        given.jitter(),
+                        given.load(),
+                        given.bandwidth(),
+                        given.lossProbability(),
+                        given.speedUp()))
+                .data(data)
+                .files(files)
+                .build();
+    }
+
+    /** Returns delays that cover every present link, for the row and its rivals alike. */
+    private static LatencyModel withLinkedPairs(LatencyModel latency, PresentOverlay overlay, PeerResolver peers) {
+        if (!(latency instanceof LinkedPairs measured)) {
+            return latency;
+        }
+        Map<PresentOverlay.Link, Integer> announced = overlay.announcedMicros();
+        return measured.linking(overlay.links().stream()
+                .map(link -> new LinkedPairs.Link(
+                        peers.row(peers.peers(link.from(), Numbers.NODES)[0]),
+                        peers.row(peers.peers(link.to(), Numbers.NODES)[0]),
+                        announced.getOrDefault(link, -1)))
+                .toList());
     }
 }

@@ -39,7 +39,7 @@ public final class CellKeys {
      * of policies. These settings are not hashed, so that adding a policy or a seed keeps the finished cells valid.
      */
     private static final Pattern GRID_SETTINGS = Pattern.compile(
-            "(name|description|compare|assert|peers|k|metric|policies|today|seeds|sweep|where|history|measures)([.\\[].*)?");
+            "(name|description|compare|assert|peers|k|metric|policies|today|today-links|seeds|sweep|where|history|measures)([.\\[].*)?");
 
     private static final Pattern PARAMETER = Pattern.compile("(.*(?:policy|churn|latency)\\.)[^.]+");
 

@@ -5,6 +5,7 @@ import egoist.protocol.annotation.Internal;
 import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Percentages;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,24 @@ public final class Condition {
      */
     public static Condition parse(String text) {
         return text.isBlank() ? ALL : new ConditionParser(text).condition();
+    }
+
+    /**
+     * Returns a condition with the same text that also limits each policy to some values of k.
+     *
+     * @param degrees the values of k by the policy's label; other policies are excluded
+     */
+    public Condition withDegrees(Map<String, Set<Integer>> degrees) {
+        List<List<Comparison>> narrowed = new ArrayList<>();
+        for (List<Comparison> own : anyOf.isEmpty() ? List.of(List.<Comparison>of()) : anyOf) {
+            degrees.forEach((policy, values) -> values.forEach(degree -> {
+                List<Comparison> all = new ArrayList<>(own);
+                all.add(new Comparison("policy", "=", policy, true));
+                all.add(new Comparison("k", "=", degree.toString(), true));
+                narrowed.add(all);
+            }));
+        }
+        return new Condition(text, narrowed);
     }
 
     /** Returns the names on the left sides of the comparisons. */

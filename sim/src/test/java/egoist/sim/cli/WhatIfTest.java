@@ -20,10 +20,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs {@code scenarios/what-if.yaml} on files in the format of {@code egoist node measurements --out}. */
 class WhatIfTest {
@@ -74,11 +77,16 @@ class WhatIfTest {
     void rivalsHaveAsManyLinksInTheSameDirections(int members, int opened, boolean bothWays) throws IOException {
         whatIf(overlay(members, opened, bothWays));
         int links = members * opened * (bothWays ? 2 : 1);
-        assertEquals(7, rows().size());
-        rows().stream()
-                .filter(row -> !row.policy().equals("full-mesh"))
-                .forEach(
-                        row -> assertEquals(links, row.value(ResultColumn.DIRECTED_LINKS), 0.05 * links, row.policy()));
+        Set<String> twoWay = Set.of("balanced-best-response", "bounded-best-response", "close-random");
+        for (Summary.Row row : rows()) {
+            int expected = !bothWays && twoWay.contains(row.policy()) ? members * (opened / 2 * 2) : links;
+            if (!row.policy().equals("full-mesh")) {
+                assertEquals(expected, row.value(ResultColumn.DIRECTED_LINKS), 0.05 * links, row.policy());
+            }
+        }
+        assertEquals(
+                bothWays ? 7 : 9,
+                rows().stream().map(Summary.Row::policy).distinct().count());
         Summary.Row rival = row(bothWays ? "best-response-both-ways" : "best-response");
         assertTrue(rival.cost().mean() < 0.9 * row("today").cost().mean());
     }
@@ -91,19 +99,137 @@ class WhatIfTest {
         assertEquals(7, rows().size());
     }
 
-    @ParameterizedTest
-    @CsvSource({"false, 2", "true, 4"})
-    void linksBetweenTwoValuesOfKMeetRivalsWithFewerAndWithMore(boolean bothWays, int lower) throws IOException {
-        String delays = overlay(10, 2, bothWays);
-        Files.writeString(folder.resolve("mine.links.csv"), "0,5\n5,0\n1,6\n6,1\n", StandardOpenOption.APPEND);
-        String said = whatIf(delays).err().replaceAll("\\s+", " ");
+    /** Writes the file in which every member states the same policy. */
+    private void running(int members, String policy, int k, String options) throws IOException {
+        Files.writeString(
+                folder.resolve("mine.members.csv"),
+                "name,hidden,policy,k,options\n"
+                        + ("n,false," + policy + "," + k + "," + options + "\n").repeat(members));
+    }
+
+    private JsonNode verdict(String... settings) {
+        String[] all =
+                Stream.concat(Stream.of(settings), Stream.of("--format=json")).toArray(String[]::new);
+        return JsonMapper.shared().readTree(whatIf(all).out()).path("verdict");
+    }
+
+    private static String words(String text) {
+        return text.replaceAll("\\s+", " ");
+    }
+
+    @Test
+    void anOddNumberOfLinksGivesTwoWayRivalsTheEvenNumberBelow() throws IOException {
+        String delays = overlay(16, 2, true);
+        String across = IntStream.range(0, 16)
+                .mapToObj(from -> from + "," + (from + 8) % 16 + "\n")
+                .collect(Collectors.joining());
+        Files.writeString(folder.resolve("mine.links.csv"), across, StandardOpenOption.APPEND);
+        assertEquals(4, verdict(delays, "--set=seeds=5").path("k").asInt());
+        assertEquals(64, row("random-regular").value(ResultColumn.DIRECTED_LINKS));
+    }
+
+    @Test
+    void anOverlayThatHasNotSettledIsToldToWait() throws IOException {
+        String delays = overlay(16, 2, true);
+        running(16, "balanced-best-response", 5, "busy-at=9");
+        JsonNode verdict = verdict(delays, "--set=seeds=5");
+        assertEquals("keep", verdict.path("action").asString());
+        assertTrue(
+                verdict.path("wait").asBoolean()
+                        && verdict.path("gain_over_today").asDouble() > 0.1,
+                "" + verdict);
+        assertEquals(4, row("balanced-best-response-running").degree());
+    }
+
+    @Test
+    void theRunningPolicyKeepsItsOwnKAmongRivalsWithAnother() throws IOException {
+        String delays = overlay(12, 3, false);
+        running(12, "k-regular", 3, "");
+        whatIf(delays, "--set=k=6", "--set=policies=k-closest");
         assertEquals(
-                List.of(10.0 * lower, 10.0 * (lower + 1)),
-                rows().stream()
-                        .filter(row -> row.policy().equals(bothWays ? "random-regular" : "k-random"))
-                        .map(row -> row.value(ResultColumn.DIRECTED_LINKS))
+                Set.of("k-closest 6", "k-regular 3", "today 3", "today 6"),
+                rows().stream().map(row -> row.policy() + " " + row.degree()).collect(Collectors.toSet()));
+        Run.egoist("verify", folder.resolve("out").toString()).expect(ExitCodes.OK);
+    }
+
+    @Test
+    void aSmallOverlayRunsAKThatItIsTooSmallFor() throws IOException {
+        String delays = overlay(5, 2, true);
+        running(5, "balanced-best-response", 6, "");
+        assertFalse(verdict(delays).path("wait").asBoolean(true));
+        assertEquals(6, row("balanced-best-response").degree());
+    }
+
+    @Test
+    void whatCannotBeSimulatedOrIsNotRunByAllIsNoted() throws IOException {
+        String delays = overlay(8, 2, false);
+        running(5, "mine.py", 2, "");
+        Files.writeString(folder.resolve("mine.members.csv"), "n,false,k-random,2,\n", StandardOpenOption.APPEND);
+        String said = words(whatIf(delays).out());
+        assertTrue(said.contains("mine.py has no row") && said.contains("only 5 of 6 members"), said);
+        running(8, "k-random", 0, "");
+        assertTrue(Run.egoist("validate", "../scenarios/what-if.yaml", delays)
+                .expect(ExitCodes.USAGE)
+                .err()
+                .contains("mine.members.csv:2"));
+    }
+
+    @Test
+    void linksThatAreListedOnceAreUsedBothWaysOnRequest() throws IOException {
+        String delays = overlay(10, 2, true);
+        whatIf(delays);
+        double whole = row("today").cost().mean();
+        Path links = folder.resolve("mine.links.csv");
+        Files.write(
+                links,
+                Files.readAllLines(links).stream()
+                        .filter(line -> line.startsWith("from") || line.charAt(0) < line.charAt(2))
                         .toList());
-        assertTrue(said.contains("between those for k = " + lower + " and " + (lower + 1)), said);
+        assertTrue(words(whatIf(delays).out()).contains("'--set today-links=both-ways'"));
+        assertFalse(whatIf(delays, "--set=today-links=both-ways").out().contains("today-links"));
+        assertEquals(whole, row("today").cost().mean(), 1e-6);
+        assertEquals(40, row("random-regular").value(ResultColumn.DIRECTED_LINKS));
+    }
+
+    /** The links form a line, and the matrix lacks its middle one. The detour over the last member takes 70 ms. */
+    @ParameterizedTest
+    @CsvSource({"7, 7, false", "'', 35, true"})
+    void aLinkThatTheMatrixLacksHasItsAnnouncedDelayOrAnEstimate(String announced, double middle, boolean warned)
+            throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("mine.csv"), "0,10,200,200\n10,0,nan,50\n200,nan,0,20\n200,50,20,0\n");
+        Files.writeString(
+                folder.resolve("mine.links.csv"), "from,to,announced_delay_ms\n0,1,5\n1,2," + announced + "\n2,3,10\n");
+        Run run = whatIf("--set=network.latency.file=" + file, "--set=today-links=both-ways");
+        assertEquals((3 * 5 + 4 * middle + 3 * 10) / 6, row("today").cost().mean(), 1e-6);
+        assertEquals(warned, run.err().contains("lacks the delay of 1 linked pair"), run.err());
+    }
+
+    @Test
+    void aPartOfTheStudyHasNoVerdict() throws IOException {
+        assertTrue(
+                verdict(overlay(8, 2, false), "--only=policy != best-response").isMissingNode());
+    }
+
+    @Test
+    void everyOutputHasTheSameVerdict() throws IOException {
+        String delays = overlay(12, 2, false);
+        JsonNode verdict = verdict(delays, "--set=seeds=5");
+        String command = verdict.path("command").asString();
+        String out = folder.resolve("out").toString();
+        assertTrue(command.startsWith("egoist node deploy"), command);
+        assertEquals(
+                verdict,
+                JsonMapper.shared()
+                        .readTree(Run.egoist("compare", out, "--format=json").out())
+                        .path("verdict"));
+        for (String option : List.of("--format=table", "--format=markdown", "--details")) {
+            assertTrue(whatIf(delays, "--set=seeds=5", option).out().endsWith(command + "\n"), option);
+            assertTrue(Run.egoist("compare", out, option).out().endsWith(command + "\n"), option);
+            assertTrue(Run.inTerminal(80, "compare", out, option).out().endsWith(command + "\n"), option);
+        }
+        Run.egoist("report", out).expect(ExitCodes.OK);
+        assertTrue(Files.readString(folder.resolve("out/report.html")).contains(command));
     }
 
     @Test
@@ -118,8 +244,8 @@ class WhatIfTest {
                 .out()
                 .endsWith("  egoist node deploy --policy '{policy: balanced-best-response, busy-at: 9}' --k 6\n"));
         String none = whatIf(delays, "--set=seeds=5", unfit).out();
-        assertTrue(none.contains("hang on a few hubs") && !none.contains("node deploy"), none);
-        assertFalse(whatIf(overlay(5, 2, true)).out().contains("deploy"), "a full mesh cannot be beaten");
+        assertTrue(none.contains("passed over: it builds hubs") && none.contains("Keep what runs"), none);
+        assertTrue(whatIf(overlay(5, 2, true)).out().endsWith("Keep what runs.\n"), "a full mesh cannot be beaten");
     }
 
     @Test
@@ -174,7 +300,7 @@ class WhatIfTest {
         String delays = overlay(6, 1, true);
         Files.delete(folder.resolve("mine.links.csv"));
         whatIf(delays);
-        assertEquals(3 * 6, rows().size());
+        assertEquals(3 * 8, rows().size());
     }
 
     /**

@@ -6,6 +6,7 @@ import egoist.protocol.policy.internal.RingSetting;
 import egoist.protocol.policy.internal.StudyPolicies;
 import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.internal.PresentOverlay;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +24,7 @@ public final class NodeDifferences {
             notes.add("nodes have full views, so set 'protocol.view: full' to predict them");
         }
         for (Scenario.Chosen<WiringPolicy> entry : scenario.policies()) {
-            for (int k : entry.label().equals(DeployAdvice.TODAY) ? List.<Integer>of() : scenario.degrees()) {
+            for (int k : entry.label().equals(PresentOverlay.TODAY) ? List.<Integer>of() : scenario.degrees()) {
                 of(entry.name(), entry.made(), k, scenario.peers().get(0))
                         .forEach(difference -> notes.add(entry.label() + " " + difference));
             }

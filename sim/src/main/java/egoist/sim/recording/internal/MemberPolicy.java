@@ -3,6 +3,7 @@ package egoist.sim.recording.internal;
 import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.scenario.ScenarioRegistries;
+import egoist.sim.scenario.internal.RunningPolicy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -55,13 +56,8 @@ record MemberPolicy(String name, Map<String, String> options, boolean bothWays, 
                 .orElse(bothWays);
     }
 
-    /**
-     * Returns the k that gives a simulated peer the same links. A node accepts a k that its overlay is too small for, but
-     * a scenario does not. Two-way links count twice, and only the simulator lets some peers open a further one for an
-     * odd k.
-     */
+    /** Returns the k that gives a simulated peer the same links. */
     int simulatedDegree(int members) {
-        int others = members - 1;
-        return usesLinksBothWays() ? 2 * Math.min(Math.max(1, degree / 2), others) : Math.min(degree, others);
+        return RunningPolicy.simulatedDegree(usesLinksBothWays(), degree, members);
     }
 }

@@ -112,8 +112,15 @@ public final class ComparisonTable {
                 text(tests, names, format, sides, columns)
                         + AnswerTable.belowMarkdown(new AnswerNotes(answer).texts(details));
             case CSV -> csv.csv();
-            case JSON -> json(tests, answer.hasWorse(), sides, whole.json());
+            case JSON -> json(answer, Map.of());
         };
+    }
+
+    /** Formats the tests of an answer as JSON, with further fields. */
+    public static String json(Answer answer, Map<String, Object> further) {
+        Map<String, Object> fields = new AnswerTable(answer).json();
+        fields.putAll(further);
+        return json(Comparison.of(answer.outcome(), answer.differences()), answer.hasWorse(), answer.sides(), fields);
     }
 
     /**

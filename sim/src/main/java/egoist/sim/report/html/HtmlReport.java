@@ -2,6 +2,7 @@ package egoist.sim.report.html;
 
 import egoist.program.Sha256;
 import egoist.protocol.annotation.Internal;
+import egoist.sim.report.compare.internal.AdviceText;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.Ranking;
 import egoist.sim.report.results.ResultFolder;
@@ -85,6 +86,7 @@ public final class HtmlReport {
         Optional<Answer> answer = asked.or(() -> Answer.byDefault(folder, Ranking.LEVEL, 0));
         Map<String, Object> data = ReportData.of(folder, answer);
         answer.ifPresent(given -> data.put("answer", AnswerData.of(given, folder)));
+        AdviceText.of(folder).ifPresent(advice -> data.put(AdviceText.FIELD, advice.json()));
         data.put("notes", NoteData.of(folder, answer));
         Map<String, String> parts = new LinkedHashMap<>();
         parts.put("title", escapeHtml(folder.name()) + " – Egoist");

@@ -146,6 +146,11 @@ public final class Table<T> {
         if (columns == Terminal.NONE || fits(bordered.lines().toList(), columns)) {
             return bordered;
         }
+        return plain(columns);
+    }
+
+    /** Returns the table without borders for a terminal of some width, followed by an empty line. */
+    public String plain(int columns) {
         Columns plain = plain(List.of(headings()));
         if (!fits(plain.lines(), columns)) {
             // A second line of headings is easier to read than a table in two parts.
@@ -239,7 +244,8 @@ public final class Table<T> {
         return objects;
     }
 
-    private static @Nullable BigDecimal decimal(double number) {
+    /** Returns a number for JSON, with the digits of the result files; null unless it is finite. */
+    public static @Nullable BigDecimal decimal(double number) {
         return Double.isFinite(number) ? new BigDecimal(Numbers.text(number)) : null;
     }
 

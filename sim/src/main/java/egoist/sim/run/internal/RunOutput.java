@@ -5,6 +5,7 @@ import egoist.sim.report.MeasureSummary;
 import egoist.sim.report.MeasureTable;
 import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
+import egoist.sim.report.compare.internal.AdviceText;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerNotes;
 import egoist.sim.report.compare.internal.AnswerSummary;
@@ -23,6 +24,7 @@ import egoist.sim.result.internal.Question;
 import egoist.sim.run.RunFolder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -39,6 +41,7 @@ public final class RunOutput {
     private final List<Summary.Row> rows;
     private final Optional<Answer> answer;
     private final Optional<AnswerTable> table;
+    private final Optional<AdviceText> advice;
     private final List<Answer.Setting> ranked;
     private final boolean asked;
     private final List<Note> limits;
@@ -52,6 +55,7 @@ public final class RunOutput {
         this.rows = run.summary(reference);
         this.answer = answer;
         this.table = answer.map(AnswerTable::new);
+        this.advice = AdviceText.of(new ResultFolder(run.directory()));
         this.ranked = answer.map(Answer::rankingOfCosts).orElse(List.of());
         this.asked = answer.filter(each -> !each.isDefault()).isPresent();
         this.limits = limits;
@@ -60,10 +64,26 @@ public final class RunOutput {
     }
 
     public List<String> notes() {
+        List<String> notes = new ArrayList<>(advice.map(AdviceText::notes).orElse(List.of()));
+        notes.addAll(answerNotes());
+        return notes;
+    }
+
+    private List<String> answerNotes() {
         return answer.map(each -> new AnswerNotes(each).texts(details)).orElseGet(() -> Note.texts(limits));
     }
 
-    public String table(List<String> policyNotes) {
+    /** Returns the verdict that ends the answer about a real overlay; empty for other studies. */
+    public String verdict() {
+        return advice.map(each -> each.closing(columns)).orElse("");
+    }
+
+    /** @param terse whether a pipe gets the short answer about a real overlay too */
+    public String table(List<String> policyNotes, boolean terse) {
+        if (advice.isPresent() && !details) {
+            return (terse || columns != Terminal.NONE ? advice.get().table(columns) : ResultTable.bare(rows, ranked))
+                    + furtherTables();
+        }
         String closing = table.map(each -> each.closing(columns)).orElseGet(() -> BriefNotes.of(limits, columns));
         if (rows.isEmpty()) {
             return BriefNotes.of(limits, columns);
@@ -87,7 +107,7 @@ public final class RunOutput {
         }
         notes.removeAll(Note.texts(limits));
         if (!asked) {
-            notes.addAll(0, notes().stream().map(note -> "note: " + note).toList());
+            notes.addAll(0, answerNotes().stream().map(note -> "note: " + note).toList());
         }
         String costs = ResultTable.detailed(rows, notes, ranked, columns) + furtherTables();
         return asked
@@ -99,11 +119,14 @@ public final class RunOutput {
     }
 
     public String markdown() {
-        String costs = ResultTable.of(rows, ResultTable.Format.MARKDOWN, asked ? List.of() : notes(), ranked)
+        String costs = ResultTable.of(rows, ResultTable.Format.MARKDOWN, asked ? List.of() : answerNotes(), ranked)
                 + ModeTables.of(run.modes(), ResultTable.Format.MARKDOWN, columns);
         return asked
                 ? table.orElseThrow().print(true, true, details, columns) + (details ? "\n" + costs : "")
-                : costs + table.map(each -> "\n" + each.markdownAnswer()).orElse("");
+                : costs
+                        + advice.map(AdviceText::markdown)
+                                .or(() -> table.map(each -> "\n" + each.markdownAnswer()))
+                                .orElse("");
     }
 
     public String csv() {
@@ -111,7 +134,9 @@ public final class RunOutput {
     }
 
     public String json() {
-        return ResultTable.json(rows, AnswerTable.json(table, limits));
+        Map<String, Object> fields = AnswerTable.json(table, limits);
+        advice.ifPresent(each -> fields.put(AdviceText.FIELD, each.json()));
+        return ResultTable.json(rows, fields);
     }
 
     /** Returns the tables of the groups, of the measures and of the modes. */

@@ -57,6 +57,14 @@ function faultList(lines) {
   return lines.length > 3 ? [make('details', {}, make('summary', {}, `${lines[0]}, and ${lines.length - 1} more`), ...items.slice(1))] : items;
 }
 
+/** Returns the verdict on a real overlay, if the study has one. */
+function verdict() {
+  if (!data.verdict) return [];
+  const { summary, command, notes } = data.verdict;
+  return [make('div', { id: 'verdict' }, make('h2', {}, 'Verdict'), ...summary.map(line => make('p', { class: 'lead' }, typeset(line))),
+    ...(command ? [make('pre', {}, command)] : []), ...notes.map(note => make('p', { class: 'note' }, make('b', {}, 'Note: '), typeset(note))))];
+}
+
 function showAnswer() {
   if (!data.answer) return;
   const { heading, caption, faults, overview, grid, settings, legend } = data.answer;
@@ -65,7 +73,7 @@ function showAnswer() {
   const notes = data.notes.open.map(note => make('p', { class: 'note' }, make('b', {}, 'Note: '), typeset(note)));
   const more = make('details', {}, make('summary', {}, (open.length ? 'Further settings: ' : 'Each setting with its tests: ') + rest.length));
   more.addEventListener('toggle', () => { more.append(...rest.map(setting => answerFigure(setting, []))); reach(); }, { once: true });
-  byId('answer').append(make('h2', { id: 'answer-title' }, typeset(heading)),
+  byId('answer').append(...verdict(), make('h2', { id: 'answer-title' }, typeset(heading)),
     ...(overview ? [make('p', { class: 'lead' }, typeset(overview))] : []), make('p', { class: 'quiet' }, caption), ...faultList(faults),
     ...(grid.cells ? [gridFigure(grid, notes)] : []), ...open.map((setting, i) => answerFigure(setting, i ? [] : notes)), ...(rest.length ? [more] : []));
   (open.length ? byId('answer') : more).append(make('ul', { class: 'quiet' }, ...legend.map(line => make('li', {}, typeset(line)))));

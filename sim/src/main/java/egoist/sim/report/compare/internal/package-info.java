@@ -9,6 +9,7 @@
  *   <li>{@code Lead} finds each leader's {@code Margin}s and {@code Doubt}s, which {@code Answer} holds with the ranking.
  *   <li>{@code AnswerNotes} merges the notes of {@code ShownLimits} and {@code ValueNotes}, and selects those that matter.
  *   <li>{@code AnswerText}, {@code AnswerSummary}, {@code AnswerTable}, {@code TradeOff} and {@code ReachCurves} only present an answer.
+ *   <li>{@code Advice} is the rule for the verdict on a real overlay. {@code AdviceRows} reads its rows, and {@code AdviceText} presents it.
  * </ol>
  *
  * <p>Seeds are paired only if {@code RunWorlds} shows that they ran on the same networks; otherwise {@code Welch} compares the

@@ -1,0 +1,64 @@
+package egoist.sim.report.compare.internal;
+
+import egoist.sim.result.ResultColumn;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The rule that decides whether a real overlay should keep what it runs, or deploy another policy.
+ *
+ * @param today the present links
+ * @param running the row of the policy and k that the overlay runs, if they are known
+ * @param rivals all other rows except meshes, the best first
+ */
+record Advice(AdviceRow today, Optional<AdviceRow> running, List<AdviceRow> rivals) {
+    /** Shorter paths are worth a deployment from this gain on. Nodes differ from their simulation by about 2 %. */
+    static final double MIN_GAIN = 0.03;
+
+    /** Returns the row to beat. An overlay that has not yet settled gains by waiting, and not by a deployment. */
+    AdviceRow baseline() {
+        return running.filter(row -> AdviceRow.BEST_FIRST.compare(row, today) < 0)
+                .orElse(today);
+    }
+
+    /** Returns the rivals that can be deployed, and miss no more paths than the baseline or each other, the best first. */
+    List<AdviceRow> candidates() {
+        List<AdviceRow> deployable =
+                rivals.stream().filter(row -> row.obstacle().isEmpty()).toList();
+        double fewest = Stream.concat(Stream.of(baseline()), deployable.stream())
+                .mapToDouble(AdviceRow::missing)
+                .min()
+                .orElseThrow();
+        return deployable.stream().filter(row -> row.missing() <= fewest).toList();
+    }
+
+    /** Returns the best candidate that connects more pairs than the baseline, or significantly shortens its paths enough. */
+    Optional<AdviceRow> change() {
+        List<AdviceRow> candidates = candidates();
+        double[] p = Judge.holm(candidates.stream().mapToDouble(this::pValue).toArray());
+        return IntStream.range(0, p.length)
+                .filter(i -> isWorthwhile(candidates.get(i), baseline())
+                        && (candidates.get(i).missing() < baseline().missing() || p[i] < Ranking.LEVEL))
+                .mapToObj(candidates::get)
+                .findFirst();
+    }
+
+    /** Returns whether the running policy should still improve on the present links. */
+    boolean isUnsettled() {
+        return isWorthwhile(baseline(), today);
+    }
+
+    static boolean isWorthwhile(AdviceRow row, AdviceRow before) {
+        return row.missing() < before.missing() || row.gainOver(before) >= MIN_GAIN;
+    }
+
+    private double pValue(AdviceRow row) {
+        AdviceRow baseline = baseline();
+        return Judge.pValue(IntStream.range(0, row.runs().size())
+                .mapToDouble(seed -> row.runs().get(seed).value(ResultColumn.PATH_COST)
+                        - baseline.runs().get(seed).value(ResultColumn.PATH_COST))
+                .toArray());
+    }
+}

@@ -1,0 +1,43 @@
+package egoist.sim.report.compare.internal;
+
+import egoist.sim.report.results.ResultRows;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.result.ResultColumn;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * One policy and k in the study of a real overlay.
+ *
+ * @param runs one for each seed, in the order of the seeds
+ * @param entry the policy as {@code deploy} takes it
+ * @param obstacle why it cannot be deployed, as a clause after its name; empty if it can
+ */
+record AdviceRow(Treatment treatment, List<ResultRows.Run> runs, String entry, String obstacle) {
+    /** Missing paths count first, and the length of the existing ones second. */
+    static final Comparator<AdviceRow> BEST_FIRST =
+            Comparator.comparingDouble(AdviceRow::missing).thenComparingDouble(AdviceRow::pathCost);
+
+    double mean(ResultColumn figure) {
+        return runs.stream().mapToDouble(run -> run.value(figure)).average().orElse(Double.NaN);
+    }
+
+    /** Returns the mean cost of the paths that exist. */
+    double pathCost() {
+        return mean(ResultColumn.PATH_COST);
+    }
+
+    /** Returns the share of pairs without a path. It is rounded, so that equal numbers of pairs give equal shares. */
+    double missing() {
+        return Math.rint(1e8 * mean(ResultColumn.UNREACHABLE_SHARE)) / 1e8;
+    }
+
+    /** Returns the share by which its paths are shorter than those of another row. */
+    double gainOver(AdviceRow other) {
+        return 1 - pathCost() / other.pathCost();
+    }
+
+    String name() {
+        return treatment.policy() + " with k = " + treatment.degree();
+    }
+}

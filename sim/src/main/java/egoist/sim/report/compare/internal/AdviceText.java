@@ -1,0 +1,229 @@
+package egoist.sim.report.compare.internal;
+
+import egoist.cli.internal.Terminal;
+import egoist.config.internal.Messages;
+import egoist.sim.report.Numbers;
+import egoist.sim.report.internal.Paragraphs;
+import egoist.sim.report.internal.Table;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.ResultColumn;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Presents the {@link Advice} on a real overlay, with the same verdict in the terminal, in JSON and in the report. */
+public final class AdviceText {
+    /** The field of the manifest that says what the overlay runs, and which rows can be deployed. */
+    public static final String FACTS = "today";
+
+    /** The field of JSON output with the verdict. */
+    public static final String FIELD = "verdict";
+
+    /** The most lines of the short answer, which leaves one for the path of the report. */
+    private static final int MAX_LINES = 14;
+
+    private static final int WIDTH = 80;
+
+    private final Advice advice;
+    private final List<AdviceRow> meshes;
+    private final JsonNode facts;
+    private final Optional<AdviceRow> change;
+
+    private AdviceText(Advice advice, List<AdviceRow> meshes, JsonNode facts) {
+        this.advice = advice;
+        this.meshes = meshes;
+        this.facts = facts;
+        this.change = advice.change();
+    }
+
+    /** Returns nothing unless the folder has the finished study of a real overlay. */
+    public static Optional<AdviceText> of(ResultFolder folder) {
+        return AdviceRows.of(folder).map(rows -> new AdviceText(rows.advice(), rows.meshes(), rows.facts()));
+    }
+
+    /** Returns what limits the verdict. */
+    public List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        JsonNode running = facts.path("running");
+        if (facts.path("lacks_reverses").asBoolean(false) && advice.today().missing() > 0) {
+            notes.add("today lacks paths, because its links have no reverse; '--set today-links=both-ways' uses them"
+                    + " both ways");
+        }
+        if (running.isObject() && !running.has("row_policy")) {
+            notes.add("the running policy " + running.path("policy").asString("")
+                    + " has no row; if it is a program, add its file to 'policies'");
+        }
+        if (running.path("members").asInt(0) < running.path("of").asInt(0)) {
+            notes.add("only " + running.path("members").asInt(0) + " of "
+                    + running.path("of").asInt(0)
+                    + " members run the same policy and k; 'egoist node members' lists them");
+        }
+        return notes;
+    }
+
+    /** Returns the verdict, after the reason why the best row is passed over, if it is. */
+    public List<String> sentences() {
+        return Stream.concat(
+                        passedOver().stream(),
+                        Stream.of(change.map(this::deploy).orElseGet(this::keep)))
+                .toList();
+    }
+
+    private Optional<String> passedOver() {
+        AdviceRow chosen = change.orElse(advice.baseline());
+        return advice.rivals().stream()
+                .findFirst()
+                .filter(best -> AdviceRow.BEST_FIRST.compare(best, chosen) < 0)
+                .map(best -> best.treatment().policy() + " is passed over: it " + reason(best) + ".");
+    }
+
+    private String reason(AdviceRow best) {
+        if (!best.obstacle().isEmpty()) {
+            return best.obstacle();
+        }
+        String gain = percent(best.gainOver(advice.baseline()));
+        return Advice.isWorthwhile(best, advice.baseline())
+                ? "needs more seeds to be significant"
+                : "gains only " + gain + ", under " + Math.round(100 * Advice.MIN_GAIN) + " %";
+    }
+
+    private String deploy(AdviceRow row) {
+        AdviceRow baseline = advice.baseline();
+        String beyond =
+                baseline.equals(advice.today()) ? "" : " (" + length(row, baseline) + " than the running policy's row)";
+        return "Deploy " + row.name() + ": it has " + gain(row) + beyond + missing(row)
+                + ". Run this where the overlay was founded or 'dev' was started:";
+    }
+
+    private String keep() {
+        JsonNode running = facts.path("running");
+        String keep = "Keep what runs"
+                + (running.isObject()
+                        ? ", " + running.path("policy").asString("") + " with k = "
+                                + running.path("k").asInt(0)
+                        : "");
+        if (advice.isUnsettled()) {
+            return keep + ", and wait. Once it has settled, it should have " + gain(advice.baseline())
+                    + missing(advice.baseline()) + ".";
+        }
+        return keep + "."
+                + (advice.today().missing() > 0
+                        ? " No candidate connects more pairs, and "
+                                + percent(advice.today().missing()) + " have no path."
+                        : "");
+    }
+
+    private String gain(AdviceRow row) {
+        return length(row, advice.today()) + " paths than today";
+    }
+
+    private static String length(AdviceRow row, AdviceRow other) {
+        double gain = row.gainOver(other);
+        return percent(Math.abs(gain)) + (gain < 0 ? " longer" : " shorter");
+    }
+
+    private String missing(AdviceRow row) {
+        return advice.today().missing() == 0 && row.missing() == 0
+                ? ""
+                : ", and " + percent(row.missing()) + " of the pairs have no path instead of "
+                        + percent(advice.today().missing());
+    }
+
+    /** A share above 0 is never shown as 0. */
+    private static String percent(double share) {
+        return share > 0 && share < 0.0005 ? "under 0.1 %" : Numbers.fixed(100 * share, 1) + " %";
+    }
+
+    /** Returns the command that deploys the advised policy; empty if the overlay should keep what it runs. */
+    public String command() {
+        return change.map(row -> "egoist node deploy --policy " + Terminal.quoted(row.entry()) + " --k "
+                        + row.treatment().degree())
+                .orElse("");
+    }
+
+    /** Returns the notes and the verdict. The command stays on one line, so that it can be pasted. */
+    public String closing(int columns) {
+        List<String> lines =
+                new ArrayList<>(notes().stream().map(note -> "note: " + note).toList());
+        lines.addAll(sentences());
+        return Paragraphs.wrapped(lines, columns == Terminal.NONE ? WIDTH : Math.min(columns, Paragraphs.WIDTH))
+                + (change.isPresent() ? "  " + command() + "\n" : "");
+    }
+
+    public String markdown() {
+        return "\n" + AnswerTable.belowMarkdown(notes()) + String.join(" ", sentences())
+                + (change.isPresent() ? "\n\n    " + command() + "\n" : "\n");
+    }
+
+    /** Returns the rows that the verdict names, and as many of the best others as fit on a screen with it. */
+    public String table(int columns) {
+        Set<AdviceRow> shown = new LinkedHashSet<>(List.of(advice.today()));
+        Stream.of(
+                        advice.running().stream(),
+                        change.stream(),
+                        advice.rivals().stream().limit(1))
+                .forEach(rows -> rows.forEach(shown::add));
+        // The heading, the names of the columns and an empty line take three.
+        long room = MAX_LINES - 3 - closing(columns).lines().count();
+        Stream.concat(meshes.stream(), advice.rivals().stream())
+                .takeWhile(row -> shown.size() < room)
+                .forEach(shown::add);
+        AdviceRow today = advice.today();
+        Table<AdviceRow> table = new Table<>(shown.stream()
+                .sorted(Comparator.<AdviceRow, Boolean>comparing(meshes::contains)
+                        .thenComparing(AdviceRow.BEST_FIRST))
+                .toList());
+        table.addLeft("policy", this::label);
+        table.add(
+                "k",
+                row -> row.equals(today) || meshes.contains(row)
+                        ? ""
+                        : "" + row.treatment().degree());
+        table.endKeys();
+        table.add("links", row -> Numbers.fixed(row.mean(ResultColumn.DIRECTED_LINKS), 0));
+        table.add(
+                "mean (ms)", row -> Numbers.fixed(row.pathCost(), Math.max(1, 2 - (int) Math.log10(today.pathCost()))));
+        table.add("change %", row -> row.equals(today) ? "" : signed(-100 * row.gainOver(today)));
+        if (shown.stream().anyMatch(row -> row.missing() > 0)) {
+            table.add("no path %", row -> percent(row.missing()).replace(" %", ""));
+        }
+        return "Path cost, by policy (delay, " + today.treatment().peers() + " members, "
+                + Messages.count(today.runs().size(), "seed") + ", less is better)\n"
+                + table.plain(columns == Terminal.NONE ? WIDTH : columns);
+    }
+
+    private static String signed(double percent) {
+        return (percent >= 0.05 ? "+" : "") + Numbers.fixed(percent, 1);
+    }
+
+    private String label(AdviceRow row) {
+        return advice.running().filter(row::equals).isPresent()
+                ? facts.path("running").path("policy").asString("") + " (running)"
+                : row.treatment().policy();
+    }
+
+    /** Returns the verdict for programs. The figures are those of the advised policy, or else of the baseline. */
+    public Map<String, Object> json() {
+        AdviceRow row = change.orElse(advice.baseline());
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("action", change.isPresent() ? "deploy" : "keep");
+        json.put("wait", change.isEmpty() && advice.isUnsettled());
+        json.put("command", command());
+        json.put("policy", row.treatment().policy());
+        json.put("k", row.treatment().degree());
+        json.put("gain_over_today", Table.decimal(row.gainOver(advice.today())));
+        json.put("gain_over_baseline", Table.decimal(row.gainOver(advice.baseline())));
+        json.put("unreachable_share", Table.decimal(row.missing()));
+        json.put("unreachable_share_today", Table.decimal(advice.today().missing()));
+        json.put("summary", sentences());
+        json.put("notes", notes());
+        return json;
+    }
+}
