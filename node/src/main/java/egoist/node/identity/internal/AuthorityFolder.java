@@ -398,9 +398,21 @@ public final class AuthorityFolder implements Closeable {
         }
         Revocation earlier = revocations.get(key);
         newest = earlier == null ? newest : later(newest, earlier.cutoff());
-        revocations.merge(key, new Revocation(key, newest.plusSeconds(1), replaced, ids), Revocation::merge);
-
+        Revocation revocation = new Revocation(key, newest.plusSeconds(1), replaced, ids, admitted(name, ids, now));
+        revocations.merge(key, revocation, Revocation::merge);
         return sign(now);
+    }
+
+    /** Returns the time since the first certificate of a name's holders was issued, or null if the records or the clock cannot tell. */
+    private @Nullable Duration admitted(String name, Set<GlobalId> ids, Instant now) {
+        return certificates(name).stream()
+                .filter(one -> ids.contains(Identity.idIn(one)))
+                .map(one -> one.getNotBefore().toInstant().plus(CertificateAuthority.BACKDATED))
+                .min(Comparator.naturalOrder())
+                .map(issued -> Duration.between(issued, now).toSeconds() + 1)
+                .filter(seconds -> seconds >= 0 && seconds <= Integer.MAX_VALUE)
+                .map(Duration::ofSeconds)
+                .orElse(null);
     }
 
     /** Rewrites {@value #LIST} if it is missing, was written by version 0.4, or lacks a revoked certificate. */

@@ -2,11 +2,11 @@ package egoist.node.identity.internal;
 
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.GlobalId;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The revocation of the certificates that were issued for one name. It names no serial numbers, because an authority
@@ -16,8 +16,14 @@ import java.util.Set;
  * @param cutoff certificates for the name are revoked if their validity begins before this time
  * @param replaced whether the name was given to a new member
  * @param ids the former holders of the name, which no later certificate admits again
+ * @param admitted how long the last holder had been admitted when it was revoked; null if that is not known
  */
-public record Revocation(String name, Instant cutoff, boolean replaced, Set<GlobalId> ids) {
+public record Revocation(
+        String name,
+        Instant cutoff,
+        boolean replaced,
+        Set<GlobalId> ids,
+        @Nullable Duration admitted) {
     public Revocation {
         ids = Set.copyOf(ids);
     }
@@ -31,8 +37,8 @@ public record Revocation(String name, Instant cutoff, boolean replaced, Set<Glob
     Revocation merge(Revocation other) {
         Set<GlobalId> all = new HashSet<>(ids);
         all.addAll(other.ids);
-        Instant latest = Collections.max(List.of(cutoff, other.cutoff));
-        return new Revocation(name, latest, latest.equals(cutoff) ? replaced : other.replaced, all);
+        Revocation latest = other.cutoff.isAfter(cutoff) ? other : this;
+        return new Revocation(name, latest.cutoff, latest.replaced, all, latest.admitted);
     }
 
     /** Returns about when the authority has issued the revocation. The cutoff is backdated like a certificate. */

@@ -15,6 +15,7 @@ import java.security.cert.CRLException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Collection;
@@ -52,7 +53,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * Revocations ::= SEQUENCE OF SEQUENCE {
- *     name UTF8String, cutoff INTEGER (seconds since 1970), replaced BOOLEAN, ids SEQUENCE OF OCTET STRING }
+ *     name UTF8String, cutoff INTEGER (seconds since 1970), replaced BOOLEAN, ids SEQUENCE OF OCTET STRING,
+ *     admitted INTEGER OPTIONAL (seconds; earlier versions than 0.15 ignore it) }
  * </pre>
  */
 public final class RevocationList {
@@ -150,12 +152,15 @@ public final class RevocationList {
     private static ASN1Encodable encode(Revocation revocation) {
         ASN1EncodableVector ids = new ASN1EncodableVector();
         revocation.ids().stream().sorted().forEach(id -> ids.add(new DEROctetString(id.bytes())));
-        return new DERSequence(new ASN1Encodable[] {
-            new DERUTF8String(revocation.name()),
-            new ASN1Integer(revocation.cutoff().getEpochSecond()),
-            ASN1Boolean.getInstance(revocation.replaced()),
-            new DERSequence(ids)
-        });
+        ASN1EncodableVector fields = new ASN1EncodableVector();
+        fields.add(new DERUTF8String(revocation.name()));
+        fields.add(new ASN1Integer(revocation.cutoff().getEpochSecond()));
+        fields.add(ASN1Boolean.getInstance(revocation.replaced()));
+        fields.add(new DERSequence(ids));
+        if (revocation.admitted() != null) {
+            fields.add(new ASN1Integer(revocation.admitted().toSeconds()));
+        }
+        return new DERSequence(fields);
     }
 
     /**
@@ -234,7 +239,11 @@ public final class RevocationList {
                 Instant.ofEpochSecond(
                         ASN1Integer.getInstance(fields.getObjectAt(1)).longValueExact()),
                 ASN1Boolean.getInstance(fields.getObjectAt(2)).isTrue(),
-                ids);
+                ids,
+                fields.size() > 4
+                        ? Duration.ofSeconds(
+                                ASN1Integer.getInstance(fields.getObjectAt(4)).intValueExact())
+                        : null);
     }
 
     public byte[] der() {

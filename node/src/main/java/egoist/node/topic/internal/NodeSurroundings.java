@@ -5,11 +5,13 @@ import egoist.node.identity.internal.Revocation;
 import egoist.node.internal.NameMatching;
 import egoist.node.stream.Streams;
 import egoist.node.stream.rule.Audience;
+import egoist.node.topic.Connectivity;
 import egoist.node.topic.internal.forwarding.DirectLinks;
 import egoist.node.transport.MessageLinks;
 import egoist.node.view.Member;
 import egoist.protocol.forwarding.internal.Interest;
 import egoist.protocol.forwarding.internal.MemberProfile;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,14 +36,23 @@ final class NodeSurroundings implements Surroundings {
     /** The start of the versions before 0.6. */
     private static final Pattern WITHOUT_STORE = Pattern.compile("0\\.[1-5]\\b");
 
+    /** The time in which the news of a removal spreads, and the next poll finds it. */
+    private static final long NEWS_MILLIS = 3000;
+
     private final MessageLinks links;
     private final Streams streams;
     private final Supplier<List<Member>> members;
     private final Supplier<DirectLinks> direct;
+    private final Supplier<Connectivity> connectivity;
     private volatile long incarnation;
 
     NodeSurroundings(
-            MessageLinks links, Streams streams, Supplier<List<Member>> members, Supplier<DirectLinks> direct) {
+            MessageLinks links,
+            Streams streams,
+            Supplier<List<Member>> members,
+            Supplier<DirectLinks> direct,
+            Supplier<Connectivity> connectivity) {
+        this.connectivity = connectivity;
         this.direct = direct;
         this.links = links;
         this.streams = streams;
@@ -169,15 +180,34 @@ final class NodeSurroundings implements Surroundings {
         listed.stream()
                 .filter(member ->
                         member.state() != Member.State.ALIVE && running.contains(NameMatching.key(member.name())))
-                .forEach(member -> removals.put(GlobalId.parse(member.id()), new Removal(member.name(), 0)));
+                .forEach(member -> removals.put(GlobalId.parse(member.id()), new Removal(member.name())));
         for (Revocation revocation : links.revocations()) {
-            Removal removal = new Removal(
-                    revocation.name(),
-                    links.clock().wallMillis() - revocation.issued().toEpochMilli());
+            Removal removal = removalOf(revocation, links.clock().wallMillis());
             revocation.ids().forEach(id -> removals.put(id, removal));
         }
         removals.remove(self());
         return removals;
+    }
+
+    /** The news of a removal may be late. An authority whose clock differs from this node's can only lengthen the result. */
+    static Removal removalOf(Revocation revocation, long nowMillis) {
+        Duration admitted = revocation.admitted();
+        long lateMillis = Math.max(0, nowMillis - revocation.issued().toEpochMilli());
+        return admitted == null
+                ? new Removal(revocation.name())
+                : new Removal(revocation.name(), admitted.toMillis() + lateMillis + NEWS_MILLIS);
+    }
+
+    @Override
+    public boolean isCutOff() {
+        return connectivity.get() != Connectivity.CONNECTED;
+    }
+
+    @Override
+    public boolean isHidden(GlobalId id) {
+        String text = id.toString();
+        return members.get().stream()
+                .anyMatch(member -> member.hidden() && member.id().equals(text));
     }
 
     @Override

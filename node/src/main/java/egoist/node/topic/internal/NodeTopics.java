@@ -92,7 +92,7 @@ public final class NodeTopics implements Topics, SourceLag.Reporter, AutoCloseab
         this.dataDirectory = settings.dataDirectory();
         this.setUp = !SetupLock.isHeld(dataDirectory);
         WallClock clock = links.clock();
-        this.surroundings = new NodeSurroundings(links, streams, members, this::direct);
+        this.surroundings = new NodeSurroundings(links, streams, members, this::direct, this::connectivity);
         this.storeThread =
                 new StoreThread(settings.dataDirectory(), store.bytes() > 0, settings.overlay(), links, threads);
         this.state = new TopicState(

@@ -93,10 +93,15 @@ final class Recovery {
                 subscriptions.get(() -> sessions.oldestMillis(history.wanted().startMillis())));
     }
 
+    /** Returns since when any subscriber wants the messages of a source. */
+    long sinceMillis(SourceRun source) {
+        RuleHistory.Period rule = history.since("#", source::isIn);
+        return sinceMillis(rule == null ? history.wanted() : rule);
+    }
+
     /** Returns the age above which this node certainly wants no message of a source. */
     long maxAgeMillis(SourceRun source) {
-        RuleHistory.Period rule = history.since("#", source::isIn);
-        return clock.age(sinceMillis(rule == null ? history.wanted() : rule)).mostMillis();
+        return clock.age(sinceMillis(source)).mostMillis();
     }
 
     /** Sends a request, with whether it is only for the end of the log. */

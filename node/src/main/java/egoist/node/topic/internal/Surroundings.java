@@ -3,6 +3,7 @@ package egoist.node.topic.internal;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.Audience;
 import egoist.node.topic.internal.forwarding.DirectLinks;
+import egoist.node.topic.internal.message.Age;
 import java.util.Map;
 
 /** What {@link TopicState} needs to know about its node and the overlay. No method blocks or calls back. */
@@ -26,9 +27,14 @@ interface Surroundings {
     /**
      * The end of a member that cannot return.
      *
-     * @param ageMillis the time since then, if this machine's clock agrees with that of the authority
+     * @param maxAgeMillis the time since its invitation, before which it cannot have run
      */
-    record Removal(String name, long ageMillis) {}
+    record Removal(String name, long maxAgeMillis) {
+        /** Creates the removal of a member that may have run at any time. */
+        Removal(String name) {
+            this(name, Age.UNBOUNDED);
+        }
+    }
 
     GlobalId self();
 
@@ -56,6 +62,12 @@ interface Surroundings {
 
     /** Returns whether a member answers direct requests without a referral, and a connection with it may be possible. */
     boolean answersDirectly(GlobalId id);
+
+    /** Returns whether this node has no link, although it needs one. */
+    boolean isCutOff();
+
+    /** Returns whether a member states that it cannot be dialled. */
+    boolean isHidden(GlobalId id);
 
     /** Returns whether a member has announced its departure. */
     boolean hasLeft(GlobalId id);

@@ -189,7 +189,8 @@ class RevocationListTest {
     @Test
     void aListHolds700RemovedMembers() throws Exception {
         List<Revocation> names = IntStream.range(0, 700)
-                .mapToObj(i -> new Revocation("workstation-" + i, now, false, Set.of(new GlobalId(i, i))))
+                .mapToObj(i -> new Revocation(
+                        "workstation-" + i, now, false, Set.of(new GlobalId(i, i)), Duration.ofDays(400)))
                 .toList();
         BigInteger serial = authority.issue("a", YEAR).certificate().getSerialNumber();
         Map<BigInteger, Instant> serials = IntStream.range(0, 500)

@@ -69,7 +69,7 @@ final class Fleet implements AutoCloseable {
 
         private final List<Batch> sent = new ArrayList<>();
         private final Map<Member, Integer> received = new HashMap<>();
-        private final Map<Member, Long> heardNanos = new HashMap<>();
+        final Map<Member, Long> heardNanos = new HashMap<>();
         private final Map<Member, Long> runs = new HashMap<>();
         private final Set<Member> left = new HashSet<>();
         private long next;
@@ -196,6 +196,16 @@ final class Fleet implements AutoCloseable {
         @Override
         public boolean opens(GlobalId member) {
             return runs.getOrDefault(node((int) member.low()), 0L) != 0;
+        }
+
+        @Override
+        public boolean isCutOff() {
+            return cut;
+        }
+
+        @Override
+        public boolean isHidden(GlobalId member) {
+            return node((int) member.low()).hidden;
         }
 
         @Override

@@ -28,8 +28,8 @@ class Machine implements Surroundings, Store.Host, DirectLinks {
     final Map<GlobalId, Standing> members = new HashMap<>();
     final Set<GlobalId> removed = new HashSet<>();
 
-    /** When the authority has removed some of those. */
-    final Map<GlobalId, Long> revokedNanos = new HashMap<>();
+    /** When the authority had invited those of them that it has revoked. */
+    final Map<GlobalId, Long> invitedNanos = new HashMap<>();
 
     final Map<GlobalId, LegacyRun> legacyRuns = new HashMap<>();
     TopicState state;
@@ -204,6 +204,16 @@ class Machine implements Surroundings, Store.Host, DirectLinks {
     }
 
     @Override
+    public boolean isCutOff() {
+        return false;
+    }
+
+    @Override
+    public boolean isHidden(GlobalId member) {
+        return false;
+    }
+
+    @Override
     public boolean hasLeft(GlobalId member) {
         return false;
     }
@@ -211,7 +221,7 @@ class Machine implements Surroundings, Store.Host, DirectLinks {
     @Override
     public Map<GlobalId, Removal> removals() {
         Map<GlobalId, Removal> removals = new HashMap<>();
-        revokedNanos.forEach(
+        invitedNanos.forEach(
                 (member, at) -> removals.put(member, new Removal(claimedName(member), (nanos - at) / 1_000_000)));
         return removals;
     }

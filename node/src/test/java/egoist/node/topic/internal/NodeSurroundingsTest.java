@@ -3,9 +3,13 @@ package egoist.node.topic.internal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import egoist.node.identity.GlobalId;
+import egoist.node.identity.internal.Revocation;
 import egoist.node.view.Member;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,6 +34,17 @@ class NodeSurroundingsTest {
                 legacy,
                 NodeSurroundings.legacyRuns(listed(id, version), unused -> 7, unused -> version)
                         .containsKey(id));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 63", "300, 363", "-300, 63"})
+    void anAuthoritysClockNeverShortensTheTimeSinceAnInvitation(int behindSeconds, int expectedSeconds) {
+        Revocation revocation =
+                new Revocation("n", Instant.ofEpochSecond(1L << 31), false, Set.of(), Duration.ofMinutes(1));
+        long now = revocation.issued().plusSeconds(behindSeconds).toEpochMilli();
+        assertEquals(
+                1000L * expectedSeconds,
+                NodeSurroundings.removalOf(revocation, now).maxAgeMillis());
     }
 
     private static List<Member> listed(GlobalId id, String version) {

@@ -3,10 +3,13 @@ package egoist.node.topic.internal;
 import static egoist.node.topic.internal.Machine.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.StoreLimits;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RemovedSourcesTest extends StoreFixture {
@@ -22,11 +25,83 @@ class RemovedSourcesTest extends StoreFixture {
         return session;
     }
 
-    /** Tells the hub that the sensor was removed some seconds ago. */
-    private void remove(int secondsAgo) {
-        hub.removed.add(sensor.id);
-        hub.revokedNanos.put(sensor.id, fleet.nanos - secondsAgo * 1_000_000_000L);
+    /** Tells the hub that the sensor was removed. */
+    private void remove() {
+        remove(sensor.id, 86_400);
+    }
+
+    private void remove(GlobalId member, int invitedSecondsAgo) {
+        hub.removed.add(member);
+        hub.invitedNanos.put(member, fleet.nanos - invitedSecondsAgo * 1_000_000_000L);
         fleet.run(15);
+    }
+
+    /** What keeps the hub from hearing of some members for 20 s. */
+    private enum Outage {
+        RESTART,
+        NO_LINKS,
+        SLEEP,
+        PARTITION
+    }
+
+    /** Returns the hub's session after the outage. */
+    private StoredSession play(Outage outage, StoredSession session) {
+        switch (outage) {
+            case RESTART -> {
+                hub.stop();
+                fleet.run(20);
+                hub.start();
+            }
+            case SLEEP -> fleet.skip(Duration.ofSeconds(20));
+            case NO_LINKS, PARTITION -> {
+                Fleet.Member apart = outage == Outage.PARTITION ? other : hub;
+                apart.cut = true;
+                fleet.run(20);
+                apart.cut = false;
+            }
+        }
+        fleet.run(2);
+        return outage == Outage.RESTART ? session(hub) : session;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aStrangerHasAGapOnlyIfItWasInvitedBeforeAnOutageEnded(Outage outage) {
+        StoredSession first = follow();
+        remove(new GlobalId(0, 7), 86_400);
+        StoredSession session = play(outage, first);
+        fleet.run(100);
+        remove(new GlobalId(0, 8), 60);
+        assertEquals("", drain(session));
+        remove(new GlobalId(0, 9), 130);
+        assertEquals(GAP, drain(session));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStrangerMayHaveJoinedThroughAnOpenMemberThatSeemedToHaveFailed(boolean hidden) {
+        StoredSession session = follow();
+        other.hidden = hidden;
+        other.cut = true;
+        fleet.run(20);
+        remove(new GlobalId(0, 9), 10);
+        fleet.run(100);
+        assertEquals("", drain(session), "it may have crashed");
+        other.cut = false;
+        fleet.run(5);
+        assertEquals(hidden ? "" : GAP, drain(session));
+    }
+
+    @Test
+    void aForgottenMemberIsNoStranger() {
+        StoredSession session = session(hub);
+        fleet.run(2);
+        sensor.crash();
+        fleet.run(10);
+        hub.heardNanos.remove(sensor);
+        fleet.run(5);
+        remove();
+        assertEquals(GAP, drain(session));
     }
 
     @ParameterizedTest
@@ -41,7 +116,7 @@ class RemovedSourcesTest extends StoreFixture {
         hub.cut = false;
         fleet.run(5);
         assertEquals("", drain(session));
-        remove(0);
+        remove();
         assertEquals(GAP, drain(session));
         session.releaseUpTo(Long.MAX_VALUE);
         hub.restart();
@@ -55,7 +130,7 @@ class RemovedSourcesTest extends StoreFixture {
         sensor.uplinkBitsPerSecond = 1;
         sensor.publish(durable("meter", "2"));
         fleet.run(20);
-        remove(0);
+        remove();
         assertEquals(GAP, drain(session));
     }
 
@@ -68,7 +143,7 @@ class RemovedSourcesTest extends StoreFixture {
             sensor.leave();
             fleet.run(100);
         }
-        remove(0);
+        remove();
         assertEquals("", drain(session));
         hub.restart();
         fleet.run(15);
@@ -82,7 +157,7 @@ class RemovedSourcesTest extends StoreFixture {
         sensor.runStore();
         sensor.crash();
         fleet.run(10);
-        remove(0);
+        remove();
         assertEquals(GAP, drain(session));
     }
 
@@ -94,16 +169,18 @@ class RemovedSourcesTest extends StoreFixture {
         hub.cut = true;
         fleet.run(10);
         hub.cut = false;
-        remove(0);
+        remove();
         assertEquals(GAP, drain(session));
     }
 
-    @Test
-    void lateNewsOfARemovalShowAnOutage() {
-        StoredSession session = follow();
+    @ParameterizedTest
+    @EnumSource
+    void theNewsOfARemovalMayHaveWaitedForTheEndOfAnOutage(Outage outage) {
+        StoredSession first = follow();
         sensor.leave();
         fleet.run(2);
-        remove(12);
+        StoredSession session = play(outage, first);
+        remove();
         assertEquals(GAP, drain(session));
     }
 
@@ -112,7 +189,7 @@ class RemovedSourcesTest extends StoreFixture {
         StoredSession session = follow();
         sensor.leave();
         fleet.run(2);
-        remove(0);
+        remove();
         hub.state.deliveries.streams.abandoned(sensor.id);
         fleet.run(3);
         assertEquals(GAP, drain(session));
@@ -127,7 +204,7 @@ class RemovedSourcesTest extends StoreFixture {
         fleet.run(30);
         sensor.leave();
         hub.start();
-        remove(20);
+        remove();
         assertEquals(GAP, drain(session(hub)));
     }
 
@@ -139,12 +216,12 @@ class RemovedSourcesTest extends StoreFixture {
         fleet.run(3);
         sensor.crash();
         fleet.run(10);
-        remove(0);
+        remove();
         assertEquals("", read(news));
         assertEquals("meter LOST -1", read(meter));
 
         other.removed.add(sensor.id);
-        other.revokedNanos.put(sensor.id, fleet.nanos - 15_000_000_000L);
+        other.invitedNanos.put(sensor.id, fleet.nanos - 15_000_000_000L);
         other.crash();
         other.limits = StoreLimits.OFF;
         other.start();
