@@ -357,7 +357,17 @@ public final class Node implements NodeView, AutoCloseable {
      */
     @Internal
     public void changePolicy(PeerRecipe recipe) {
-        transport.state(PolicyChange.apply(recipe, machine, driver, threads));
+        transport.state(policyChange.apply(recipe));
+    }
+
+    /**
+     * Begins the trial for which {@link #changePolicy} would wait, unless that policy has had one. Does not block.
+     *
+     * @hidden
+     */
+    @Internal
+    public CompletableFuture<?> tryPolicy(PeerRecipe recipe) {
+        return policyChange.trial(recipe);
     }
 
     /**

@@ -128,6 +128,12 @@ final class SnapshotKeeper {
         return connectivity;
     }
 
+    /** Returns the latest snapshot without waiting, or null before the first. */
+    @Nullable
+    NodeSnapshot latest() {
+        return latest;
+    }
+
     /** Returns the latest snapshot. If there is none yet, waits for the driver's thread to take one. */
     NodeSnapshot now(PeerDriver driver) {
         NodeSnapshot last = latest;

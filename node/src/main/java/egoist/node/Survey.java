@@ -25,7 +25,10 @@ final class Survey {
     private static final long TIMEOUT_NANOS = 3_000_000_000L;
     private static final long FRESH_NANOS = 5_000_000_000L;
 
-    private record Asked(int answersDue, long sinceNanos) {}
+    /** The requests to a distant member. Its relays drop what exceeds their rate. */
+    private static final int MAX_ATTEMPTS = 3;
+
+    private record Asked(int answersDue, long sinceNanos, int attempt) {}
 
     private final NodeTransport transport;
     private final PeerDriver driver;
@@ -51,7 +54,7 @@ final class Survey {
             row.put(answer.targets()[i], answer.costs()[i]);
         }
         if (question.answersDue > 1) {
-            asked.put(from, new Asked(question.answersDue - 1, question.sinceNanos));
+            asked.put(from, new Asked(question.answersDue - 1, question.sinceNanos, question.attempt));
         }
         endedNanos = System.nanoTime();
     }
@@ -67,9 +70,16 @@ final class Survey {
         if (next.isEmpty() && asked.isEmpty() && System.nanoTime() - endedNanos >= FRESH_NANOS) {
             begin(present);
         }
-        asked.values().removeIf(question -> System.nanoTime() - question.sinceNanos > TIMEOUT_NANOS);
+        Map.copyOf(asked).forEach((member, question) -> {
+            if (System.nanoTime() - question.sinceNanos > TIMEOUT_NANOS) {
+                asked.remove(member);
+                if (question.attempt < MAX_ATTEMPTS && transport.isDistant(member)) {
+                    ask(member, question.attempt + 1);
+                }
+            }
+        });
         while (asked.size() < MAX_PENDING && !next.isEmpty()) {
-            ask(next.remove());
+            ask(next.remove(), 1);
         }
         int waiting = next.size() + asked.size();
         return waiting > 0 ? new Measurements(waiting, Map.of()) : new Measurements(0, named(present));
@@ -89,8 +99,8 @@ final class Survey {
         endedNanos = System.nanoTime();
     }
 
-    private void ask(int member) {
-        asked.put(member, new Asked(targets.size(), System.nanoTime()));
+    private void ask(int member, int attempt) {
+        asked.put(member, new Asked(targets.size(), System.nanoTime(), attempt));
         List<int[]> about = targets;
         driver.run(() -> about.forEach(part -> transport.send(member, new RttVectorRequest(part))));
     }

@@ -7,41 +7,55 @@ import egoist.node.transport.internal.TokenBucket;
 import egoist.node.transport.internal.call.CallRequests;
 import egoist.node.transport.internal.frame.FrameLink;
 import egoist.node.transport.internal.frame.FrameLinks;
+import egoist.node.transport.internal.frame.Frames;
+import egoist.node.transport.internal.frame.LinkFrames;
 import egoist.node.transport.internal.frame.Outgoing;
+import egoist.node.transport.internal.frame.PathRequest;
 import egoist.node.transport.internal.frame.ProbeRecord;
 import egoist.node.transport.internal.member.Directory;
 import egoist.node.transport.internal.member.KnownNode;
 import egoist.node.transport.internal.member.NamedPeers;
 import egoist.node.transport.internal.member.ProbeKeys;
+import egoist.node.wire.CertificateRenewal;
 import egoist.node.wire.LinkEnvelope;
 import egoist.node.wire.RelayedLetter;
 import egoist.protocol.message.IdMap;
 import egoist.protocol.message.Letter;
 import egoist.protocol.message.MalformedMessageException;
+import egoist.protocol.message.Message;
 import egoist.protocol.message.MessageCodec;
+import egoist.protocol.message.RttVector;
+import egoist.protocol.message.RttVectorRequest;
 import egoist.protocol.message.Signatures;
 import egoist.protocol.policy.internal.Talk;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.security.cert.CertificateException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the letters of talking policies over the connections of the protocol. Thread-safe, except that only the peer's thread
- * may {@link #send}.
+ * Carries the letters of talking policies over the connections of the protocol, and the node's own requests to
+ * {@linkplain DistantMembers distant members}. Thread-safe.
  *
  * <p>A letter that exceeds a rate or finds a long queue is dropped. If it waited, it would hold up the keep-alives behind it.
  *
- * <p>Between two members that cannot connect, a third one relays the letter. The relay can read it, but cannot forge or repeat it: the
- * sender numbers it, and authenticates it with the key that the two ends share until either restarts.
+ * <p>Between two members that cannot connect, the members on a path of links relay the letter. Versions before 0.15 know only a
+ * single relay. A relay can read the letter, but cannot forge or repeat it: the sender numbers it, and authenticates it with the
+ * key that the two ends share until either restarts.
  */
 final class LetterTransport {
     private static final String KIND = "letter";
@@ -52,7 +66,8 @@ final class LetterTransport {
     private final FrameLinks links;
     private final CallRequests.FrameSender outbound;
     private final Predicate<KnownNode> needsRelay;
-    private final ObjIntConsumer<Letter> delivery;
+    private final DistantMembers distant;
+    private final ObjIntConsumer<Message> delivery;
     private final LongSupplier nanoClock;
     private final TokenBucket bytes;
     private final Map<GlobalId, TokenBucket> rates = new ConcurrentHashMap<>();
@@ -60,7 +75,18 @@ final class LetterTransport {
     @GuardedBy("this")
     private final Map<GlobalId, Latest> latest = new HashMap<>();
 
+    /** Keeps the frames in the order of their numbers. */
+    private final Object sending = new Object();
+
+    @GuardedBy("sending")
     private long serial;
+
+    private volatile Renewals renewals = (from, message) -> {};
+
+    /** Receives the frames of the renewal of certificates. */
+    interface Renewals {
+        void received(KnownNode from, CertificateRenewal message) throws CertificateException;
+    }
 
     /** The greatest number that a sender has used with a key. */
     private record Latest(byte[] key, long serial) {}
@@ -72,7 +98,8 @@ final class LetterTransport {
             FrameLinks links,
             CallRequests.FrameSender outbound,
             Predicate<KnownNode> needsRelay,
-            ObjIntConsumer<Letter> delivery,
+            DistantMembers distant,
+            ObjIntConsumer<Message> delivery,
             int controlBitsPerSecond,
             LongSupplier nanoClock) {
         this.directory = directory;
@@ -80,9 +107,14 @@ final class LetterTransport {
         this.links = links;
         this.outbound = outbound;
         this.needsRelay = needsRelay;
+        this.distant = distant;
         this.delivery = delivery;
         this.nanoClock = nanoClock;
         this.bytes = new TokenBucket(controlBitsPerSecond / 2.0 / Byte.SIZE, BURST_BYTES, nanoClock);
+    }
+
+    void deliverTo(Renewals receiver) {
+        renewals = receiver;
     }
 
     /** Sends a letter. Like the other methods, it returns the reason why the letter was dropped, or null. */
@@ -92,23 +124,54 @@ final class LetterTransport {
         if (node != null && !node.takesLetters()) {
             return "letter-version";
         }
-        byte[] body = new MessageCodec(directory, Signatures.NONE).encode(letter);
+        byte[] body = encode(letter);
         if (node == null || !needsRelay.test(node)) {
             return sendFrame(to, body);
         }
-        KnownNode relay = relayTo(node);
-        byte[] key = keys.with(node);
-        if (relay == null || key == null) {
+        List<GlobalId> relays = distant.relaysTo(node);
+        KnownNode first = relays.isEmpty() ? relayTo(node) : directory.record(relays.get(0));
+        if (first == null || keys.with(node) == null) {
             return node.isHidden() ? "letter-no-relay" : sendFrame(to, body);
+        }
+        return relay(node, first, relays, body);
+    }
+
+    /** Sends a request for link costs, or its answer, if the receiver is distant. Returns whether it is. */
+    boolean route(int to, Message message) {
+        return route(to, () -> encode(message));
+    }
+
+    /** Does the same for a frame of the renewal of certificates. */
+    boolean route(int to, Outgoing renewal) {
+        return route(to, () -> Arrays.copyOfRange(renewal.frame(), Frames.HEADER, renewal.frame().length));
+    }
+
+    private boolean route(int to, Supplier<byte[]> body) {
+        KnownNode node = directory.record(to);
+        List<GlobalId> relays = node == null ? List.of() : distant.relaysTo(node);
+        KnownNode first = relays.isEmpty() ? null : directory.record(relays.get(0));
+        return node != null && first != null && relay(node, first, relays, body.get()) == null;
+    }
+
+    private byte[] encode(Message message) {
+        return new MessageCodec(directory, Signatures.NONE).encode(message);
+    }
+
+    /** @param relays empty if {@code first} is the only one, and may be of an older version */
+    private @Nullable String relay(KnownNode to, KnownNode first, List<GlobalId> relays, byte[] body) {
+        byte[] key = keys.with(to);
+        if (key == null) {
+            return "letter-no-relay";
         }
         RelayedLetter.Builder relayed = RelayedLetter.newBuilder()
                 .setFrom(ByteString.copyFrom(directory.self().id().bytes()))
-                .setTo(ByteString.copyFrom(node.id().bytes()))
-                .setSerial(++serial)
+                .setTo(ByteString.copyFrom(to.id().bytes()))
                 .setLetter(ByteString.copyFrom(body));
-        return sendTo(
-                relay,
-                relayed.setMac(ByteString.copyFrom(mac(relayed.build(), key))).build());
+        relays.forEach(relay -> relayed.addRelays(ByteString.copyFrom(relay.bytes())));
+        synchronized (sending) {
+            relayed.setSerial(++serial).setMac(ByteString.copyFrom(mac(relayed.build(), key)));
+            return sendTo(first, relayed.build());
+        }
     }
 
     /** Prefers the receiver's vias, which stay connected to it. Any other open member must connect to it first. */
@@ -149,45 +212,79 @@ final class LetterTransport {
         return null;
     }
 
-    /** Delivers a relayed letter, or forwards it one hop if it comes from its sender. */
+    /** Delivers a relayed letter, or forwards it one hop if it comes from the previous member of its path. */
     @Nullable
     String receive(FrameLink from, RelayedLetter relayed) {
         if (!isWithinRate(from)) {
             return "letter-rate";
+        }
+        if (relayed.getRelaysCount() > PathRequest.MAX_RELAYS
+                || relayed.getRelaysList().stream().anyMatch(id -> id.size() != IdMap.GLOBAL_BYTES)) {
+            return "malformed";
         }
         KnownNode sender = record(relayed.getFrom());
         KnownNode receiver = record(relayed.getTo());
         if (sender == null || receiver == null || !receiver.takesLetters()) {
             return "letter-no-relay";
         }
-        if (receiver.id().equals(directory.self().id())) {
-            return deliver(sender, relayed);
+        GlobalId self = directory.self().id();
+        List<GlobalId> relays = relayed.getRelaysList().stream()
+                .map(id -> GlobalId.of(id.toByteArray()))
+                .toList();
+        if (receiver.id().equals(self)) {
+            return deliver(sender, relays, relayed);
         }
-        return sender.id().equals(from.node().id()) ? sendTo(receiver, relayed) : "letter-forged";
+        List<GlobalId> path = new ArrayList<>(relays.isEmpty() ? List.of(self) : relays);
+        path.add(0, sender.id());
+        path.add(receiver.id());
+        // Only a member's first place on the path counts, so no frame can circle.
+        int index = path.indexOf(self);
+        if (index < 1 || !path.get(index - 1).equals(from.node().id())) {
+            return "letter-forged";
+        }
+        KnownNode next = directory.record(path.get(index + 1));
+        return next == null || !next.takesLetters() ? "letter-no-relay" : sendTo(next, relayed);
     }
 
-    private @Nullable String deliver(KnownNode sender, RelayedLetter relayed) {
+    private @Nullable String deliver(KnownNode sender, List<GlobalId> relays, RelayedLetter relayed) {
         byte[] key = keys.with(sender);
         if (key == null
                 || !MessageDigest.isEqual(mac(relayed, key), relayed.getMac().toByteArray())
                 || !isNew(sender, key, relayed.getSerial())) {
             return "letter-forged";
         }
-        NamedPeers named = new NamedPeers(directory, sender.id());
+        if (!relays.isEmpty()) {
+            List<GlobalId> back = new ArrayList<>(relays);
+            Collections.reverse(back);
+            distant.heard(sender.id(), back);
+        }
         try {
-            if (new MessageCodec(named, Signatures.NONE)
-                            .decode(relayed.getLetter().toByteArray())
-                    instanceof Letter letter) {
-                if (named.isOverQuota()) {
-                    return NamedPeers.OVER_QUOTA;
-                }
-                delivery.accept(letter, directory.local(sender.id()));
-                return null;
-            }
-            return "malformed";
-        } catch (MalformedMessageException e) {
+            return open(sender, relayed.getLetter().toByteArray());
+        } catch (IOException | MalformedMessageException | CertificateException e) {
             return "malformed";
         }
+    }
+
+    private @Nullable String open(KnownNode sender, byte[] body)
+            throws IOException, MalformedMessageException, CertificateException {
+        if (LinkFrames.isLinkFrame(body)) {
+            LinkEnvelope envelope = LinkEnvelope.parseFrom(body);
+            if (envelope.hasCertificateRenewal()) {
+                renewals.received(sender, envelope.getCertificateRenewal());
+            }
+            // An issuer may ask for the sender's record, which comes by the next refresh.
+            return envelope.hasCertificateRenewal() || envelope.hasRecordRequest() ? null : "malformed";
+        }
+        NamedPeers named = new NamedPeers(directory, sender.id());
+        Message message = new MessageCodec(named, Signatures.NONE).decode(body);
+        if (!(message instanceof Letter || message instanceof RttVectorRequest || message instanceof RttVector)) {
+            return "malformed";
+        }
+        if (named.isOverQuota()) {
+            return NamedPeers.OVER_QUOTA;
+        }
+        delivery.accept(message, directory.local(sender.id()));
+        return null;
     }
 
     private synchronized boolean isNew(KnownNode sender, byte[] key, long number) {

@@ -51,13 +51,17 @@ import egoist.protocol.message.Chirp;
 import egoist.protocol.message.Letter;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Ping;
+import egoist.protocol.message.RttVector;
+import egoist.protocol.message.RttVectorRequest;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +85,7 @@ public class NodeTransport implements AutoCloseable {
     private final MessageSender messages;
     private final ProbeSender probeSender;
     private final LetterTransport letters;
+    private final DistantMembers distant;
 
     private final OwnRecord own;
     private final Legs legs;
@@ -161,7 +166,7 @@ public class NodeTransport implements AutoCloseable {
         this.revocations = new RevocationExchange(
                 context.directory(), context.verifier(), direct, outbound::sendFrame, clock::nanos);
         RenewalExchange renewals = new RenewalExchange(
-                context.directory(), context.verifier().renewal(), direct, outbound::sendFrame, clock::nanos);
+                context.directory(), context.verifier().renewal(), direct, this::sendRenewal, clock::nanos);
         links.readmitThrough(renewals);
         this.secrets = new SecretFiles(
                 context.directory(),
@@ -189,15 +194,18 @@ public class NodeTransport implements AutoCloseable {
         this.meter = new BandwidthMeter(context, probes, legs.sentRates(), delivery);
         this.roundTrips = new RoundTripExchange(context, outbound, pinger);
         this.probeSender = new ProbeSender(context, reach, probes, pinger, messages);
+        this.distant = new DistantMembers(context.directory(), direct, this::isOutOfReach, clock::nanos);
         this.letters = new LetterTransport(
                 context.directory(),
                 keys,
                 direct,
                 outbound::sendFrame,
                 node -> reach.isApart(node.id()) || reach.isUnproven(node),
-                (letter, from) -> delivery.message(from, letter),
+                distant,
+                (message, from) -> delivery.message(from, message),
                 settings.limits().controlBitsPerSecond(),
                 clock::nanos);
+        letters.deliverTo(renewals::received);
         this.linkRefusals = new LinkRefusals(reporter, clock::nanos);
         receiver.hooks(new LinkFrameDispatch(
                 context,
@@ -247,7 +255,10 @@ public class NodeTransport implements AutoCloseable {
 
         Housekeeping work = new Housekeeping(
                 context, secrets, surroundings, outbound, ownReach, healing.schedule(), lost, probes, links);
-        this.housekeeper = threads.standing("housekeeping", work::round);
+        this.housekeeper = threads.standing("housekeeping", () -> {
+            work.round();
+            distant.poll();
+        });
     }
 
     private void askForMembers(FrameLink link) {
@@ -260,6 +271,29 @@ public class NodeTransport implements AutoCloseable {
 
     private void sendFrame(int to, Outgoing frame) {
         outbound.sendFrame(to, frame);
+    }
+
+    private void sendRenewal(int to, Outgoing frame) {
+        if (!letters.route(to, frame)) {
+            outbound.sendFrame(to, frame);
+        }
+    }
+
+    private boolean isOutOfReach(KnownNode node) {
+        return reach.isApart(node.id())
+                || reach.isUnproven(node)
+                || pinger.steadyRoundTripMicros(context.directory().local(node.id())) < 0;
+    }
+
+    /** Sets the search for the relays on a path of links to a member, which has only members that pass a test. */
+    public void searchPathsWith(BiFunction<GlobalId, Predicate<GlobalId>, List<GlobalId>> search) {
+        distant.searchWith(search);
+    }
+
+    /** Returns whether a request to a member takes a path of links, on which a relay may drop it. */
+    public boolean isDistant(int local) {
+        KnownNode node = context.directory().record(local);
+        return node != null && !distant.relaysTo(node).isEmpty();
     }
 
     /**
@@ -353,6 +387,9 @@ public class NodeTransport implements AutoCloseable {
         }
         if (message instanceof Letter letter) {
             context.letterDropped(to, letters.send(to, letter));
+            return;
+        }
+        if ((message instanceof RttVectorRequest || message instanceof RttVector) && letters.route(to, message)) {
             return;
         }
         if (reach.isCutOff(context.directory().record(to)) || (message instanceof Ping && healing.isDisplaced(to))) {

@@ -33,7 +33,8 @@ class LetterTransportTest {
                 member,
                 (to, frame) -> Objects.requireNonNull(member.link(to)).send(frame),
                 member.reach::isUnproven,
-                (letter, from) -> IntStream.concat(IntStream.of(from), IntStream.of(letter.peers()))
+                new DistantMembers(member.directory, member, member.reach::isUnproven, () -> rig.nanos),
+                (letter, from) -> IntStream.concat(IntStream.of(from), IntStream.of(((Letter) letter).peers()))
                         .forEach(id -> delivered.add(member.directory.global(id))),
                 512_000,
                 () -> rig.nanos);

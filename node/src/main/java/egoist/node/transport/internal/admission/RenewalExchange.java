@@ -27,13 +27,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries requests for a new certificate to the nodes that have an authority, and the answers back. Two hidden nodes
- * may be unable to connect, so a request also goes through a neighbour. That neighbour needs no trust: the issuer renews
- * only the certificate in a member's record, and the result is useless without the member's key.
+ * Carries requests for a new certificate to the nodes that have an authority, and the answers back. The sender of
+ * frames takes them over the links to a distant node. Versions before 0.15 cannot do that, so a request also goes through a neighbour.
+ * That neighbour needs no trust: the issuer renews only the certificate in a member's record, and the result is useless without the member's key.
  *
  * <p>An expired member has no connections. Any node that refuses it asks the issuers on its behalf, and hands it the answer
  * with the next refusal. Thread-safe.
@@ -54,6 +55,10 @@ public final class RenewalExchange {
     private final BiConsumer<Integer, Outgoing> sender;
     private final LongSupplier nanoClock;
     private final TokenBucket answers;
+
+    /** Limits the signature checks for which no connection is charged. */
+    private final TokenBucket distantFrames;
+
     private final AtomicInteger turns = new AtomicInteger();
 
     @GuardedBy("this")
@@ -80,6 +85,7 @@ public final class RenewalExchange {
         this.sender = sender;
         this.nanoClock = nanoClock;
         this.answers = new TokenBucket(PER_SECOND, BURST, nanoClock);
+        this.distantFrames = new TokenBucket(10 * PER_SECOND, 10 * BURST, nanoClock);
     }
 
     /** Asks each issuer, with growing pauses, while this node's certificate is due. Called once a second. */
@@ -157,27 +163,39 @@ public final class RenewalExchange {
      * @throws CertificateException if it is malformed
      */
     public void received(FrameLink link, CertificateRenewal message) throws CertificateException {
+        received(link.node().id(), link::send, message);
+    }
+
+    /** Does the same with a frame that has come over a path of links. */
+    public void received(KnownNode origin, CertificateRenewal message) throws CertificateException {
+        if (distantFrames.tryTake(1)) {
+            received(origin.id(), frame -> sender.accept(directory.local(origin.id()), frame), message);
+        }
+    }
+
+    private void received(GlobalId previous, Consumer<Outgoing> reply, CertificateRenewal message)
+            throws CertificateException {
         GlobalId from = id(message.getFrom());
         GlobalId to = id(message.getTo());
         if (!to.equals(directory.self().id())) {
-            if (from.equals(link.node().id())
+            if (from.equals(previous)
                     && takesPart(directory.record(to))
                     && message.getSerializedSize() <= 2 * NodeRecords.MAX_RECORD) {
                 sender.accept(directory.local(to), frame(message));
             }
         } else if (!message.getExpired().isEmpty()) {
-            receivedInquiry(link, from, message);
+            receivedInquiry(reply, from, message);
         } else if (!message.getCertificate().isEmpty()) {
             X509Certificate answer = NodeRecords.certificate(message.getCertificate());
             if (!renewal.accept(answer)) {
                 renewal.acceptSuccessor(answer);
             }
         } else if (answers.tryTake(1)) {
-            answer(link, from);
+            answer(reply, from);
         }
     }
 
-    private void receivedInquiry(FrameLink link, GlobalId from, CertificateRenewal message)
+    private void receivedInquiry(Consumer<Outgoing> reply, GlobalId from, CertificateRenewal message)
             throws CertificateException {
         X509Certificate expired = NodeRecords.certificate(message.getExpired());
         if (!message.getCertificate().isEmpty()) {
@@ -185,24 +203,24 @@ public final class RenewalExchange {
             inquiries.computeIfPresent(expired, (same, inquiry) -> new Inquiry(inquiry.sentNanos, answer));
         } else if (answers.tryTake(1) && renewal.hasOnlyExpired(expired)) {
             onRecord(expired)
-                    .ifPresent(found -> link.send(frame(message(from)
+                    .ifPresent(found -> reply.accept(frame(message(from)
                             .setExpired(message.getExpired())
                             .setCertificate(NodeRecords.encoded(found))
                             .build())));
         }
     }
 
-    private void answer(FrameLink link, GlobalId member) {
+    private void answer(Consumer<Outgoing> reply, GlobalId member) {
         Optional.ofNullable(directory.record(member))
                 .flatMap(KnownNode::certificate)
                 // The operator may have given the member a fixed term since.
                 .flatMap(held -> Optional.ofNullable(renewal.issue(held)).or(() -> renewal.successor(held, null)))
                 .ifPresentOrElse(
-                        renewed -> link.send(frame(message(member)
+                        renewed -> reply.accept(frame(message(member)
                                 .setCertificate(NodeRecords.encoded(renewed))
                                 .build())),
                         // The member's record may be missing or outdated here.
-                        () -> link.send(LinkFrames.request(List.of(member))));
+                        () -> reply.accept(LinkFrames.request(List.of(member))));
     }
 
     private static GlobalId id(ByteString bytes) throws CertificateException {

@@ -97,6 +97,15 @@ public final class LinkFrames {
                 LinkEnvelope.newBuilder().setRecordRequest(request).build().toByteArray(), "record_request");
     }
 
+    /** Returns a request for those records that are later than some held ones. */
+    public static Outgoing requestLater(Collection<KnownNode> held) {
+        RecordRequest.Builder request = RecordRequest.newBuilder();
+        held.forEach(
+                node -> request.addIds(ByteString.copyFrom(node.id().bytes())).addHeldMicros(node.issuedMicros()));
+        return Outgoing.of(
+                LinkEnvelope.newBuilder().setRecordRequest(request).build().toByteArray(), "record_request");
+    }
+
     /** Returns the frames that send an authority's orders to a node, and then ask for its record as the confirmation. */
     public static List<Outgoing> orders(List<RevocationList> lists, @Nullable Deployment deployment, GlobalId to) {
         List<Outgoing> frames = new ArrayList<>();

@@ -138,7 +138,10 @@ public record LinkContext(
     /** Counts and logs a letter to or from a node that was dropped for a reason. Does nothing if that is null. */
     public void letterDropped(int local, @Nullable String reason) {
         if (reason != null) {
-            refuse(directory.text(local), reason, "a letter of a policy was dropped");
+            refuse(
+                    directory.text(local),
+                    reason,
+                    "a letter of a policy, or a request to a distant member, was dropped");
         }
     }
 

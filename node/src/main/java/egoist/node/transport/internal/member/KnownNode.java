@@ -166,6 +166,15 @@ public record KnownNode(
         return !roster && takesAllCalls();
     }
 
+    /** Returns whether the node is a member that forwards and accepts frames on a path of links. */
+    public boolean routesFrames() {
+        try {
+            return NodeRecord.parseFrom(signed.getPayload()).getRoutesFrames();
+        } catch (InvalidProtocolBufferException e) {
+            return false;
+        }
+    }
+
     /** Returns the preferred endpoint. */
     public Endpoint endpoint() {
         return endpoints.get(0);

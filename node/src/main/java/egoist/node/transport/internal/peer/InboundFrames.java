@@ -474,10 +474,12 @@ public final class InboundFrames implements Connection.FrameReceiver {
 
     private void answer(Connection from, RecordRequest request) {
         List<KnownNode> known = new ArrayList<>();
-        for (ByteString wire : request.getIdsList()) {
+        for (int i = 0; i < request.getIdsCount(); i++) {
+            ByteString wire = request.getIds(i);
             if (wire.size() == IdMap.GLOBAL_BYTES && known.size() < LinkFrames.MAX_RECORDS) {
                 KnownNode node = context.directory().record(GlobalId.of(wire.toByteArray()));
-                if (node != null) {
+                if (node != null
+                        && (i >= request.getHeldMicrosCount() || node.issuedMicros() > request.getHeldMicros(i))) {
                     known.add(node);
                 }
             }

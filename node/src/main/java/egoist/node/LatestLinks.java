@@ -1,0 +1,41 @@
+package egoist.node;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.path.internal.LinkGraph;
+import egoist.protocol.metric.Metrics;
+import egoist.protocol.metric.PathAlgebra;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the graph of a snapshot's links once, and only if a path is needed. Thread-safe. */
+final class LatestLinks implements Supplier<LinkGraph> {
+    private final Supplier<? extends @Nullable NodeSnapshot> snapshot;
+    private final PathAlgebra algebra;
+    private @Nullable NodeSnapshot source;
+    private LinkGraph graph = LinkGraph.EMPTY;
+
+    /** @param snapshot supplies null until there is one */
+    LatestLinks(Supplier<? extends @Nullable NodeSnapshot> snapshot, String metric) {
+        this.snapshot = snapshot;
+        this.algebra = Metrics.widerIsBetter(metric) ? PathAlgebra.BOTTLENECK : PathAlgebra.ADDITIVE;
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // comparing the contents would cost as much as building the graph
+    public synchronized LinkGraph get() {
+        NodeSnapshot now = snapshot.get();
+        if (now != null && now != source) {
+            source = now;
+            graph = LinkGraph.of(algebra, now.members(), now.database(), now.links());
+        }
+        return graph;
+    }
+
+    /** Returns the relays of the best path to a member that has only usable members; empty if there is none, or it needs none. */
+    List<GlobalId> relaysTo(GlobalId member, Predicate<GlobalId> usable) {
+        return get().relaysTo(member, (from, to, relays) -> usable.test(to) ? 0 : LinkGraph.FORBIDDEN)
+                .orElse(List.of());
+    }
+}
