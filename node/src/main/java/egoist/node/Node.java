@@ -68,6 +68,7 @@ public final class Node implements NodeView, AutoCloseable {
     private final Streams streams;
     private final NodeTopics topics;
     private final Survey survey;
+    private final PolicyChange policyChange;
     private final OwnMachine machine;
     private final SnapshotKeeper snapshots;
     private volatile boolean leaving;
@@ -104,9 +105,12 @@ public final class Node implements NodeView, AutoCloseable {
             PeerOutputs outputs = new PeerOutputs(
                     transport::send, snapshots::linkChanged, this::afterInput, announcer::decided, this::failed);
             this.driver = new PeerDriver(threads, clock, counters, machine.setup(snapshots::nameOf), outputs);
+            this.policyChange = new PolicyChange(machine, driver, threads, announcer);
             this.survey = new Survey(transport, driver);
             toDriver.connect(driver, survey);
             transport.reuse(snapshots::isUnknown);
+            transport.searchPathsWith(
+                    new LatestLinks(snapshots::latest, settings.peer().metric())::relaysTo);
             harness.members().forEach(transport::reserve);
             harness.attach(transport.endpoint(), driver::run);
             PeerDistances distances = new PeerDistances(transport, driver);

@@ -1,46 +1,153 @@
 package egoist.node;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.config.InvalidProgramException;
 import egoist.node.driver.PeerDriver;
 import egoist.node.internal.LinkSettings;
+import egoist.node.internal.PolicyEntry;
+import egoist.node.view.NodeProblem;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Decision;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Gives a running peer another policy and k, after a trial in which that policy has chosen links that are not opened. */
+/**
+ * Gives a running peer another policy and k, after a trial in which that policy has chosen links that are not opened. No
+ * call can end a Java policy's loop, so a refusal stands until the settings or the program change. Thread-safe.
+ */
 final class PolicyChange {
     /** The time after which the status reports that a policy hangs. */
     private static final int TRIAL_SECONDS = 10;
 
-    private PolicyChange() {}
+    /** The time that a policy gets to react to its interruption. */
+    private static final int RETURN_SECONDS = 1;
+
+    private final OwnMachine machine;
+    private final PeerDriver driver;
+    private final NodeThreads threads;
+    private final Announcer announcer;
+
+    /** The last trial of each policy since the last change, by the policy's name. */
+    @GuardedBy("this")
+    private final Map<String, Trial> trials = new HashMap<>();
+
+    /** The policies whose call has not returned, even if their trial is over. */
+    @GuardedBy("this")
+    private final List<PeerRecipe> choosing = new ArrayList<>();
+
+    private record Trial(PeerRecipe recipe, CompletableFuture<OwnMachine.Policy> result) {}
+
+    PolicyChange(OwnMachine machine, PeerDriver driver, NodeThreads threads, Announcer announcer) {
+        this.machine = machine;
+        this.driver = driver;
+        this.threads = threads;
+        this.announcer = announcer;
+    }
+
+    /** Returns the trial of a policy, which begins on another thread unless that policy has had one. */
+    synchronized CompletableFuture<OwnMachine.Policy> trial(PeerRecipe recipe) {
+        Trial last = trials.get(recipe.policy());
+        if (last != null && !PolicyEntry.differs(recipe, last.recipe)) {
+            return last.result;
+        }
+        for (PeerRecipe earlier : choosing) {
+            // A built-in policy must still be able to replace a program.
+            if (earlier.policy().equals(recipe.policy()) || (earlier.own() != null && recipe.own() != null)) {
+                return CompletableFuture.failedFuture(
+                        new IllegalArgumentException(recipe.policy() + " is not tried while an earlier trial of "
+                                + earlier.policy() + " still runs; a restart ends that"));
+            }
+        }
+        CompletableFuture<OwnMachine.Policy> result = new CompletableFuture<>();
+        if (!threads.begin("trial timer", () -> run(recipe, result))) {
+            return CompletableFuture.failedFuture(new IllegalArgumentException("this machine has no thread left"));
+        }
+        trials.put(recipe.policy(), new Trial(recipe, result));
+        return result;
+    }
 
     /**
-     * Returns the settings that the node's record must state from now on.
+     * Waits for the policy's trial, and returns the settings that the node's record must state from now on.
      *
      * @throws IllegalArgumentException if the policy fails or hangs in the trial; the earlier one then keeps running
      */
-    static LinkSettings apply(PeerRecipe recipe, OwnMachine machine, PeerDriver driver, NodeThreads threads) {
-        OwnMachine.Policy next = machine.prepare(recipe);
-        WiringPolicy policy = next.config().policy();
-        WiringProblem problem =
-                await(recipe, driver.ask(() -> machine.trial(next))).orElse(null);
-        if (problem != null) {
-            FutureTask<?> trial =
-                    new FutureTask<>(() -> Decision.of(policy, problem).nextMemory(policy, problem));
-            threads.begin("trial", trial);
-            await(recipe, trial);
+    LinkSettings apply(PeerRecipe recipe) {
+        OwnMachine.Policy next;
+        try {
+            next = trial(recipe).join();
+        } catch (CompletionException e) {
+            throw new IllegalArgumentException(
+                    String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()), e);
         }
-        driver.changePolicy(policy, () -> machine.changePolicy(next));
+        driver.changePolicy(next.config().policy(), () -> machine.changePolicy(next));
+        synchronized (this) {
+            trials.clear();
+        }
         return next.stated();
     }
 
-    private static <T> T await(PeerRecipe recipe, Future<T> step) {
+    private void run(PeerRecipe recipe, CompletableFuture<OwnMachine.Policy> result) {
+        try {
+            OwnMachine.Policy next = machine.prepare(recipe);
+            WiringProblem problem =
+                    await(recipe, driver.ask(() -> machine.trial(next))).orElse(null);
+            if (problem != null) {
+                choose(recipe, next.config().policy(), problem);
+            }
+            result.complete(next);
+        } catch (RuntimeException | Error | InterruptedException e) {
+            result.completeExceptionally(e);
+        }
+    }
+
+    private void choose(PeerRecipe recipe, WiringPolicy policy, WiringProblem problem) throws InterruptedException {
+        FutureTask<?> choice =
+                new FutureTask<>(() -> Decision.of(policy, problem).nextMemory(policy, problem));
+        CountDownLatch returned = new CountDownLatch(1);
+        String source = "trial of " + recipe.policy();
+        synchronized (this) {
+            boolean begun = threads.begin("trial", () -> {
+                choice.run();
+                synchronized (this) {
+                    choosing.remove(recipe);
+                    returned.countDown();
+                    announcer.problems(source, List.of());
+                }
+            });
+            if (begun) {
+                choosing.add(recipe);
+            }
+        }
+        try {
+            await(recipe, choice);
+        } finally {
+            if (!returned.await(RETURN_SECONDS, TimeUnit.SECONDS)) {
+                reportIfChoosing(recipe, source);
+            }
+        }
+    }
+
+    private synchronized void reportIfChoosing(PeerRecipe recipe, String source) {
+        if (choosing.contains(recipe)) {
+            String text = "the " + source + " has not returned, and may keep a core busy. No program is tried until it"
+                    + " returns or the node restarts";
+            announcer.problems(source, List.of(NodeProblem.warning(NodeProblem.Cause.POLICY, text)));
+        }
+    }
+
+    private static <T> T await(PeerRecipe recipe, Future<T> step) throws InterruptedException {
         try {
             return step.get(TRIAL_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
@@ -54,9 +161,6 @@ final class PolicyChange {
                     e);
         } catch (TimeoutException e) {
             throw new IllegalArgumentException(recipe.policy() + " chose no links within " + TRIAL_SECONDS + " s", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
         } finally {
             step.cancel(true);
         }

@@ -10,6 +10,7 @@ import egoist.node.client.internal.RolloutReport;
 import egoist.node.client.internal.RunningNode;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.internal.ConfigSource;
+import egoist.node.demo.internal.TrialFolder;
 import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.doctor.internal.SecurityNotes;
 import egoist.node.fleet.internal.Courier;
@@ -35,6 +36,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -63,6 +65,12 @@ final class DeployCommand implements Callable<Integer> {
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
     private static final long PAUSE_MILLIS = 500;
 
+    /** The time in which the last member to switch closes its old links, and announces that. */
+    private static final Duration SETTLING = Duration.ofSeconds(4);
+
+    /** The time that missing paths get to return. */
+    private static final Duration HEALING = Duration.ofSeconds(15);
+
     @Spec
     private CommandSpec spec;
 
@@ -71,6 +79,9 @@ final class DeployCommand implements Callable<Integer> {
 
     @Mixin
     private AuthorityOptions authority;
+
+    @Mixin
+    private TrialOption trialOption;
 
     @Option(
             names = "--check",
@@ -93,8 +104,14 @@ final class DeployCommand implements Callable<Integer> {
     public Integer call() throws GeneralSecurityException, InterruptedException {
         Duration limit = AuthorityOptions.waitTime(waitSeconds);
         Map<String, String> choice = choice();
-        Path file = NodeSetup.file(options);
-        NodeConfig config = options.essential(Files.exists(file) || options.file() != null ? file : null);
+        TrialFolder trial = trialOption.unlessReal(options, authority);
+        if (trial != null) {
+            trial.api().ifPresent(api -> say("the trial overlay at " + api));
+        }
+        Path file = trial != null ? trial.path().resolve(ConfigSource.DEFAULT_FILE) : NodeSetup.file(options);
+        NodeConfig config = trial != null
+                ? trial.config()
+                : options.essential(Files.exists(file) || options.file() != null ? file : null);
         if (config.security().authority() == null && SecurityNotes.isChosen(config)) {
             throw new UserError("this overlay does not use certificates, so it has no authority that could sign a"
                     + " deployment. On each member, set policy and k in node.yaml, and run 'egoist node reload'");
@@ -137,6 +154,7 @@ final class DeployCommand implements Callable<Integer> {
 
     private int run(LocalAuthority local, Map<String, String> choice, Duration limit)
             throws IOException, GeneralSecurityException, InterruptedException {
+        local.noteUnusableFiles(out());
         RunningNode running = local.deployingNode();
         if (running != null) {
             return run(local, choice, limit, local.config().dataDirectory(), running::deployment);
@@ -164,9 +182,12 @@ final class DeployCommand implements Callable<Integer> {
             LocalAuthority local, Map<String, String> choice, Duration limit, Path data, Supplier<JsonNode> overlay)
             throws IOException, InterruptedException {
         Deployment deployment = local.latestDeployment(data);
+        JsonNode start = null;
         if (!check) {
-            DeploymentPlan plan = new DeploymentPlan(choice, deployment, overlay.get());
+            JsonNode now = overlay.get();
+            DeploymentPlan plan = new DeploymentPlan(choice, deployment, now);
             if (deployment == null || !plan.repeats(deployment)) {
+                start = now;
                 deployment = sign(local, plan, data);
             }
         }
@@ -178,14 +199,19 @@ final class DeployCommand implements Callable<Integer> {
         out().println(deployment.name() + ": " + deployment.links().policy().yaml() + ", k "
                 + deployment.links().degree());
         LinkSettings before = deployment.before();
-        // First, because the operator may want to interrupt the wait.
-        out().println(
-                        before == null
-                                ? "no command undoes it, because no member reported a built-in policy before"
-                                : "to undo it: " + command(before));
-        RolloutReport report = await(deployment, overlay, limit);
+        String undo = before == null
+                ? "no command undoes it, because no member reported a built-in policy before"
+                : "to undo it: " + command(before);
+        out().println(undo); // first, because the operator may want to interrupt the wait
+        RolloutReport report = await(deployment, start, overlay, limit);
         report.print(out());
-        return report.hasFailures() || (!report.isComplete() && waitSeconds > 0) ? ExitCodes.ERROR : ExitCodes.OK;
+        String damage = waitSeconds > 0 ? report.damage().orElse(null) : null;
+        if (damage != null) {
+            say(damage);
+            out().println(undo);
+        }
+        boolean unfinished = !report.isComplete() && waitSeconds > 0;
+        return report.hasFailures() || unfinished || damage != null ? ExitCodes.ERROR : ExitCodes.OK;
     }
 
     private Deployment sign(LocalAuthority local, DeploymentPlan plan, Path data) throws IOException {
@@ -198,17 +224,23 @@ final class DeployCommand implements Callable<Integer> {
         return local.deploy(plan, data);
     }
 
-    private RolloutReport await(Deployment deployment, Supplier<JsonNode> overlay, Duration limit)
+    /** Waits until the members have switched, and their links have settled. */
+    private RolloutReport await(
+            Deployment deployment, @Nullable JsonNode start, Supplier<JsonNode> overlay, Duration limit)
             throws InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
+        long began = System.nanoTime();
+        long completed = began;
         String shown = "";
         while (true) {
-            RolloutReport report = new RolloutReport(deployment, overlay.get());
+            RolloutReport report = new RolloutReport(deployment, overlay.get(), start);
+            long now = System.nanoTime();
             if (!report.progress().equals(shown)) {
                 shown = report.progress();
                 say(shown);
             }
-            if (report.isComplete() || System.nanoTime() - end >= 0) {
+            completed = report.isComplete() ? completed : now;
+            Duration watch = report.damage().isPresent() ? HEALING : start == null ? Duration.ZERO : SETTLING;
+            if ((report.isComplete() && now - completed >= watch.toNanos()) || now - began >= limit.toNanos()) {
                 return report;
             }
             Thread.sleep(PAUSE_MILLIS);
@@ -221,7 +253,7 @@ final class DeployCommand implements Callable<Integer> {
                 .filter(flag -> flag.getKey().matches(LOCATING))
                 .map(flag -> " --" + flag.getKey() + " " + word(flag.getValue()));
         return "egoist node deploy --policy " + word(links.policy().yaml()) + " --k " + links.degree()
-                + ConfigSource.configOption(options.file()) + authority.arguments()
+                + ConfigSource.configOption(options.file()) + authority.arguments() + trialOption.arguments()
                 + locating.collect(Collectors.joining());
     }
 

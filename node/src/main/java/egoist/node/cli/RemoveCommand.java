@@ -107,6 +107,7 @@ final class RemoveCommand implements Callable<Integer> {
 
     private int run(LocalAuthority local, Duration limit)
             throws IOException, GeneralSecurityException, InterruptedException {
+        local.noteUnusableFiles(out());
         RevocationList list;
         List<GlobalId> revoked;
         try (AuthorityFolder folder = local.open();

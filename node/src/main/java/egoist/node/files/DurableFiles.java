@@ -39,6 +39,7 @@ public final class DurableFiles {
          * group but not by all users.
          */
         OWNER,
+        /** All users may read it, whatever the umask. */
         EVERYONE
     }
 
@@ -61,6 +62,9 @@ public final class DurableFiles {
                 try (FileChannel channel = create(fresh, readers)) {
                     AtomicFiles.writeAndForce(channel, contents, true);
                 }
+                if (readers == Readers.EVERYONE && hasModes(fresh)) {
+                    letAllRead(fresh);
+                }
                 if (Files.exists(target)) {
                     inherit(target, fresh, readers);
                 }
@@ -78,12 +82,24 @@ public final class DurableFiles {
 
     private static FileChannel create(Path file, Readers readers) throws IOException {
         Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        if (readers == Readers.EVERYONE
-                || !file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+        if (readers == Readers.EVERYONE || !hasModes(file)) {
             return FileChannel.open(file, options);
         }
         FileAttribute<?> ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
         return FileChannel.open(file, options, ownerOnly);
+    }
+
+    private static boolean hasModes(Path file) {
+        return file.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    /** Overrides the umask, which applies to the permissions that a file is created with. */
+    private static void letAllRead(Path file) throws IOException {
+        try {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        } catch (FileSystemException e) {
+            // Some file systems, such as FAT, give all files one mode.
+        }
     }
 
     /**

@@ -17,6 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record Deployment(
         long number, LinkSettings links, @Nullable LinkSettings before, OptionalLong costBefore, ByteString signed) {
+    /**
+     * The highest number that a member is believed to have. It is the time in the year 33658, and leaves room for later ones
+     * whatever a member claims.
+     */
+    public static final long MAX_REPORTED = 1_000_000_000_000_000L;
+
     private static final int SECONDS_PER_MEMBER = 2;
     private static final int MAX_SECONDS = 60;
 

@@ -1,6 +1,7 @@
 package egoist.node.internal;
 
 import egoist.program.CheckedPolicy;
+import egoist.program.internal.NodePrograms;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
@@ -36,6 +37,13 @@ public record PolicyEntry(String name, Map<String, Object> options) {
 
     public PolicyEntry {
         options = Collections.unmodifiableMap(new TreeMap<>(options));
+    }
+
+    /** Returns whether a recipe that has just been read has another k, policy or program code than an earlier one. */
+    public static boolean differs(PeerRecipe read, PeerRecipe earlier) {
+        return read.degree() != earlier.degree()
+                || !of(read).equals(of(earlier))
+                || NodePrograms.replaces(read.own(), earlier.own());
     }
 
     /** Returns the entry of a node's policy, in its {@linkplain #canonical canonical} form. */

@@ -10,26 +10,37 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
  * What the members have done with a deployment.
  *
  * @param document the API's document {@code /v1/deployment}
+ * @param start that document just before the deployment was signed; null if an earlier command has signed it
  */
-public record RolloutReport(Deployment deployment, JsonNode document) {
+public record RolloutReport(
+        Deployment deployment, JsonNode document, @Nullable JsonNode start) {
     /** The groups of members in the report. */
     private enum Group {
         SWITCHED("switched", ""),
         OWN_SETTINGS(
                 "keep their own settings",
-                "Such a member follows once its operator deletes that setting from node.yaml, and reloads it."),
+                "Such a member follows once its operator removes that setting; 'egoist node config show --origin' there"
+                        + " shows where it is. A node that a Java program has started never follows."),
         FAILED("cannot run it", "'egoist node status' on such a member gives the reason."),
         WAITING("not switched yet", "'egoist node deploy --check' shows this report again."),
+        CUT_OFF("out of reach since it was signed", "Unless they have failed, it has cut them off."),
         ABSENT("absent", "They follow when they return."),
         TOO_OLD("too old", "Versions before 0.14 ignore deployments. They follow once they are upgraded."),
-        LATER("have a later deployment", "This one is outdated. To replace that one, run this command again.");
+        LATER(
+                "have a later deployment",
+                "This one is outdated. To replace that one, deploy your --policy and --k again."),
+        IMPLAUSIBLE(
+                "report an impossible deployment", "No clock gives its number. Check those machines, or remove them.");
 
         private final String heading;
         private final String advice;
@@ -42,18 +53,35 @@ public record RolloutReport(Deployment deployment, JsonNode document) {
 
     private Group groupOf(JsonNode member) {
         long number = member.path("number").asLong(0);
+        String stage = number == deployment.number() ? member.path("stage").asString("") : "";
+        if (isSilent(member) && (wasRunning(member) || stage.equals("waiting"))) {
+            return Group.CUT_OFF;
+        }
         if (!member.path("supported").asBoolean()) {
             return Group.TOO_OLD;
         }
         if (number > deployment.number()) {
-            return Group.LATER;
+            return number > Deployment.MAX_REPORTED ? Group.IMPLAUSIBLE : Group.LATER;
         }
-        return switch (number == deployment.number() ? member.path("stage").asString() : "") {
+        return switch (stage) {
             case "switched" -> Group.SWITCHED;
             case "own-settings" -> Group.OWN_SETTINGS;
             case "failed" -> Group.FAILED;
             default -> member.path("alive").asBoolean() ? Group.WAITING : Group.ABSENT;
         };
+    }
+
+    /** Returns whether a member is gone without having announced that. */
+    private static boolean isSilent(JsonNode member) {
+        return !member.path("alive").asBoolean() && !member.path("left").asBoolean(false);
+    }
+
+    private boolean wasRunning(JsonNode member) {
+        return start != null
+                && start.path("members")
+                        .valueStream()
+                        .anyMatch(one -> one.path("id").equals(member.path("id"))
+                                && one.path("alive").asBoolean());
     }
 
     private List<JsonNode> members(Group group) {
@@ -70,7 +98,27 @@ public record RolloutReport(Deployment deployment, JsonNode document) {
 
     /** Returns whether a member cannot run the deployment, or has a later one. */
     public boolean hasFailures() {
-        return !members(Group.FAILED).isEmpty() || !members(Group.LATER).isEmpty();
+        return Stream.of(Group.FAILED, Group.LATER, Group.IMPLAUSIBLE)
+                .anyMatch(group -> !members(group).isEmpty());
+    }
+
+    /** Describes the paths and members that have gone missing since the deployment was signed, if any. */
+    public Optional<String> damage() {
+        // A deployment records a cost only if no path was missing.
+        long before = start != null
+                ? start.path("missingPaths").asLong(0)
+                : deployment.costBefore().isPresent() ? 0 : Long.MAX_VALUE;
+        long lost = document.path("missingPaths").asLong(0) - before;
+        List<String> parts = new ArrayList<>();
+        if (lost > 0) {
+            parts.add(Messages.count((int) lost, "path"));
+        }
+        if (!members(Group.CUT_OFF).isEmpty()) {
+            parts.add(Messages.count(members(Group.CUT_OFF).size(), "member"));
+        }
+        return parts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(String.join(" and ", parts) + " went missing after this deployment");
     }
 
     public String progress() {
@@ -82,7 +130,7 @@ public record RolloutReport(Deployment deployment, JsonNode document) {
     public void print(PrintWriter out) {
         for (Group group : Group.values()) {
             String names = members(group).stream()
-                    .map(member -> name(member) + (group == Group.OWN_SETTINGS ? " (" + ownSettings(member) + ")" : ""))
+                    .map(member -> name(member) + remark(member, group))
                     .collect(Collectors.joining(", "));
             if (!names.isEmpty()) {
                 Terminal.say(out, group.heading + ": " + PolicyEntry.printable(names));
@@ -92,6 +140,13 @@ public record RolloutReport(Deployment deployment, JsonNode document) {
             }
         }
         Terminal.say(out, "mean path cost: " + costs());
+    }
+
+    private String remark(JsonNode member, Group group) {
+        if (group == Group.OWN_SETTINGS) {
+            return " (" + ownSettings(member) + ")";
+        }
+        return group == Group.SWITCHED && isSilent(member) ? " (now out of reach)" : "";
     }
 
     private static String name(JsonNode member) {
@@ -125,7 +180,8 @@ public record RolloutReport(Deployment deployment, JsonNode document) {
         if (missing > 0) {
             return text + ", but " + missing + " of the paths between running members are missing";
         }
-        return before > 0 && now > 0
+        // Fewer members have shorter paths, which is no gain.
+        return before > 0 && now > 0 && members(Group.CUT_OFF).isEmpty()
                 ? text + String.format(Locale.ROOT, " (%+.1f %%)", 100.0 * (now - before) / before)
                 : text;
     }

@@ -251,8 +251,8 @@ final class NodeSupervisor implements AutoCloseable {
                 adopt(read, settings);
                 return;
             }
-            if (read.standIns() < current.standIns() || isEdited(node)) {
-                reload.takePolicy(read.config());
+            if ((read.standIns() < current.standIns() || isEdited(node)) && !reload.takePolicy(read.config())) {
+                return;
             }
             current = new StartConfig(current.checked(), read.problems());
             node.problemList().update("start", read.problems());

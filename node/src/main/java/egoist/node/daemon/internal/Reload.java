@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,10 @@ public final class Reload implements Orders {
     private final NodeConfig.Security security;
     private volatile MqttPort mqtt;
     private boolean detached;
+
+    /** Held from reading a configuration until it is applied. Unlike this object's lock, it is held during a policy's trial. */
+    private final ReentrantLock reloading = new ReentrantLock();
+
     /** Why the latest reload was refused; empty if it was not. */
     private String refusal = "";
     /** The valid settings that the latest retry has read, if any. */
@@ -99,11 +105,16 @@ public final class Reload implements Orders {
     /**
      * Applies only the policy and k of a configuration.
      *
+     * @return false if the policy's trial is still under way, so that the caller must come again
      * @throws IllegalArgumentException if they cannot be used
      */
-    synchronized void takePolicy(NodeConfig config) {
+    synchronized boolean takePolicy(NodeConfig config) {
+        if (!RunningPolicy.hasEnded(policy.trial(config))) {
+            return false;
+        }
         policy.accept(config);
         notePolicy();
+        return true;
     }
 
     /** Replaces k and the policy's settings, which come and go with the policy, by those in effect. */
@@ -130,24 +141,29 @@ public final class Reload implements Orders {
 
     /**
      * Completes a refused reload if two reads in a row give the same valid settings. A single read may meet a file that
-     * is half written.
+     * is half written. Does not wait for a policy's trial.
      *
      * @param due whether to read even if the last read has failed
      */
     synchronized void retry(boolean due) {
-        if (refusal.isEmpty() || detached || (!due && corrected.isEmpty())) {
+        if (refusal.isEmpty() || detached || reloading.isLocked() || (!due && corrected.isEmpty())) {
             return;
         }
         List<Setting> before = corrected;
         corrected = List.of();
         try {
             NodeConfig next = reader.get().value();
-            if (next != null && values(next.settings()).equals(values(before))) {
-                checkStart(next);
-                apply(next);
-            } else if (next != null) {
-                corrected = next.settings();
+            if (next == null) {
+                return;
             }
+            if (values(next.settings()).equals(values(before))) {
+                checkStart(next);
+                if (RunningPolicy.hasEnded(policy.trial(next))) {
+                    apply(next);
+                    return;
+                }
+            }
+            corrected = next.settings();
         } catch (RuntimeException e) {
             log.debug("the configuration is still unusable", e);
         }
@@ -199,22 +215,29 @@ public final class Reload implements Orders {
 
     /** Reloads the configuration. Never throws, because it may run on a signal handler's thread. */
     @Override
-    public synchronized Outcome reload() {
-        if (detached) {
-            return refused("the node is stopping or restarting");
-        }
+    public Outcome reload() {
+        reloading.lock();
         try {
             Checked<NodeConfig> read = reader.get();
             NodeConfig next = read.value();
-            if (next != null) {
-                checkStart(next);
-                return apply(next);
+            if (next == null) {
+                return postponed(text(read.problems().subList(0, 1)), text(read.problems()));
             }
-            return postponed(text(read.problems().subList(0, 1)), text(read.problems()));
+            checkStart(next);
+            trial(next).join();
+            synchronized (this) {
+                return detached ? refused("the node is stopping or restarting") : apply(next);
+            }
         } catch (RuntimeException e) {
             String why = String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
             return postponed(why, why);
+        } finally {
+            reloading.unlock();
         }
+    }
+
+    private synchronized CompletableFuture<?> trial(NodeConfig next) {
+        return detached ? CompletableFuture.completedFuture(null) : policy.trial(next);
     }
 
     /** Refuses changed security settings with which the node could not start. A reload reads unchanged ones anyway. */
@@ -224,7 +247,7 @@ public final class Reload implements Orders {
         }
     }
 
-    private Outcome postponed(String summary, String why) {
+    private synchronized Outcome postponed(String summary, String why) {
         Outcome outcome = refused(why);
         refusal = "the previous configuration stays in effect until the file is valid: " + summary;
         corrected = List.of();

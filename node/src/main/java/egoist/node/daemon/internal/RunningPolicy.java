@@ -11,16 +11,21 @@ import egoist.node.internal.PolicyEntry;
 import egoist.node.view.Member;
 import egoist.node.view.NodeProblem;
 import egoist.node.wire.DeploymentState.Stage;
-import egoist.program.internal.NodePrograms;
 import egoist.protocol.PeerRecipe;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Keeps a node's policy and k in line with its configuration and the overlay's latest deployment. Not thread-safe. */
 public final class RunningPolicy {
+    private static final long BRIEF_TRIAL_MILLIS = 200;
+
     private final Node node;
     private final Logger log;
 
@@ -46,6 +51,18 @@ public final class RunningPolicy {
         if (arrived != null) {
             follow(arrived);
         }
+        if (followed == null && node.deployments().followed() != null) {
+            resume();
+        }
+    }
+
+    /** Runs the deployment that an earlier run has followed, because the latest has failed. */
+    private void resume() {
+        try {
+            run(given, node.deployments().followed());
+        } catch (IllegalArgumentException e) {
+            log.warn("cannot follow the earlier deployment either: {}", e.getMessage());
+        }
     }
 
     /** Returns the configuration that was accepted last, without a deployment. */
@@ -56,6 +73,35 @@ public final class RunningPolicy {
     /** Returns the settings of k and the policy that are in effect, among the others that were accepted last. */
     List<Setting> settings() {
         return effective.settings();
+    }
+
+    /** Begins the trial for which {@link #accept} would wait. Its result is for that method to report. */
+    CompletableFuture<?> trial(NodeConfig config) {
+        return trial(config, followed);
+    }
+
+    private CompletableFuture<?> trial(NodeConfig config, @Nullable Deployment deployment) {
+        try {
+            PeerRecipe recipe = recipeOf(DeployedConfig.of(config, deployment));
+            if (PolicyEntry.differs(recipe, node.recipe())) {
+                return node.tryPolicy(recipe).exceptionally(refusal -> null);
+            }
+        } catch (IllegalArgumentException e) {
+            // These settings need no trial to be refused.
+        }
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Returns whether a trial has ended. Most take milliseconds, so a short wait saves the caller another round. */
+    static boolean hasEnded(CompletableFuture<?> trial) {
+        try {
+            trial.get(BRIEF_TRIAL_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            // Only the end of the trial matters here.
+        }
+        return trial.isDone();
     }
 
     /**
@@ -88,20 +134,22 @@ public final class RunningPolicy {
         return config.settingsOf(key).stream().map(Setting::value).toList();
     }
 
-    private boolean run(NodeConfig config, @Nullable Deployment deployment) {
-        NodeConfig next = DeployedConfig.of(config, deployment);
+    private PeerRecipe recipeOf(NodeConfig config) {
         PeerRecipe running = node.recipe();
-        PeerRecipe wanted = next.recipe();
-        PeerRecipe recipe = new PeerRecipe(
+        PeerRecipe wanted = config.recipe();
+        return new PeerRecipe(
                 wanted.degree(),
                 wanted.policy(),
                 wanted.policyParameters(),
                 running.metric(),
                 running.protocol(),
                 wanted.own());
-        boolean switches = recipe.degree() != running.degree()
-                || !PolicyEntry.of(recipe).equals(PolicyEntry.of(running))
-                || NodePrograms.replaces(recipe.own(), running.own());
+    }
+
+    private boolean run(NodeConfig config, @Nullable Deployment deployment) {
+        NodeConfig next = DeployedConfig.of(config, deployment);
+        PeerRecipe recipe = recipeOf(next);
+        boolean switches = PolicyEntry.differs(recipe, node.recipe());
         if (switches) {
             node.changePolicy(recipe);
             log.info("now runs {}", LinkSettings.of(recipe).text());
@@ -128,9 +176,14 @@ public final class RunningPolicy {
                             ? "the deployment has ended with the trust in its authority"
                             : latest.name() + " has arrived");
         }
-        if (turnSeconds < 0 || turnSeconds-- > 0) {
+        if (turnSeconds > 0) {
+            turnSeconds--;
             return false;
         }
+        if (turnSeconds < 0 || !hasEnded(trial(given, latest))) {
+            return false;
+        }
+        turnSeconds = -1;
         follow(latest);
         return true;
     }

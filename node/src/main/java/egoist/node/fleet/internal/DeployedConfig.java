@@ -16,6 +16,8 @@ import egoist.protocol.PeerRecipe;
 import egoist.protocol.policy.WiringPolicies;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,28 +29,38 @@ import org.jspecify.annotations.Nullable;
 public final class DeployedConfig {
     private DeployedConfig() {}
 
-    /** Returns the configuration with which the node would start: with its stored deployment, if it can run that. */
+    /** Returns the configuration with which the node would start: with the latest deployment, or else the one that it has followed. */
     public static NodeConfig stored(NodeConfig config) {
-        try {
-            return of(config, latest(config));
-        } catch (IllegalArgumentException e) {
-            return config; // the running node reports it
+        DeploymentStore store = store(config);
+        for (Deployment deployment : Arrays.asList(store.latest(), store.followed())) {
+            try {
+                return of(config, deployment);
+            } catch (IllegalArgumentException e) {
+                // The running node reports it.
+            }
         }
+        return config;
     }
 
     /** Returns the latest deployment in the node's data directory, or in the authority's folder beside its trust store. */
     public static @Nullable Deployment latest(NodeConfig config) {
+        return store(config).latest();
+    }
+
+    private static DeploymentStore store(NodeConfig config) {
         Path trustStore = config.security().authority();
         try {
-            return trustStore == null
-                    ? null
-                    : DeploymentStore.read(
-                            List.of(config.dataDirectory(), trustStore.resolveSibling("ca")),
-                            config.overlay(),
-                            CertificateAuthority.readCertificates(trustStore));
+            if (trustStore != null) {
+                return DeploymentStore.read(
+                        List.of(config.dataDirectory(), trustStore.resolveSibling("ca")),
+                        config.overlay(),
+                        CertificateAuthority.readCertificates(trustStore),
+                        new ArrayList<>());
+            }
         } catch (IOException e) {
-            return null; // the checks of the secrets report it
+            // The checks of the secrets report it.
         }
+        return new DeploymentStore(null, config.overlay(), List::of);
     }
 
     /**

@@ -113,9 +113,19 @@ public final class DeploymentPlan {
         return recipe;
     }
 
-    /** Returns whether a deployment has the chosen policy and k already. */
+    /** Returns whether a deployment has the chosen policy and k already, and no member reports one that outranks it. */
     public boolean repeats(Deployment deployment) {
-        return flagsOf(deployment.links()).equals(flagsOf(LinkSettings.of(recipe)));
+        return flagsOf(deployment.links()).equals(flagsOf(LinkSettings.of(recipe)))
+                && highestReported() <= deployment.number();
+    }
+
+    /** Returns the highest number that a member reports. It may stem from an authority that this machine no longer trusts. */
+    long highestReported() {
+        return overlay.path("members")
+                .valueStream()
+                .mapToLong(member -> member.path("number").asLong(0))
+                .filter(number -> number <= Deployment.MAX_REPORTED)
+                .reduce(0, Math::max);
     }
 
     /** Returns why hidden members may be left without links. They can link only with open ones, whose links are limited. */

@@ -67,7 +67,8 @@ public final class LocalAuthority {
         KeyFiles files = new KeyFiles(directory, "ca");
         if (Files.notExists(files.keyStore())) {
             throw new UserError("there is no authority at " + files.keyStore() + ": run this command on the machine"
-                    + " that founded the overlay, or name the authority's directory with --ca");
+                    + " that founded the overlay, or name the authority's directory with --ca. To deploy to a trial overlay, run it"
+                    + " in the folder where 'egoist node dev' is running");
         }
         Path password = Objects.requireNonNullElse(passwordFile, files.passwordFile());
         return CertificateAuthority.load(files.keyStore(), Secrets.password(password));
@@ -237,7 +238,7 @@ public final class LocalAuthority {
         return running != null && running.status().has("accessWarnings") ? running : null;
     }
 
-    /** Returns this machine's node if it runs, is a member, and knows deployments; else null. */
+    /** Returns this machine's node if it runs, reports nothing that keeps it out of the overlay, and knows deployments; else null. */
     public @Nullable RunningNode deployingNode() {
         RunningNode running = hasNode() ? RunningNode.of(config, RunningNode.TIMEOUT) : null;
         return running != null && running.knowsDeployments() ? running : null;
@@ -245,15 +246,27 @@ public final class LocalAuthority {
 
     /** Returns the latest deployment that this machine has, also in the data directory of a member that it runs. */
     public @Nullable Deployment latestDeployment(Path data) {
-        return DeploymentStore.read(List.of(directory, config.dataDirectory(), data), authority.overlay(), trusted);
+        List<Path> folders = List.of(directory, config.dataDirectory(), data);
+        return DeploymentStore.read(folders, authority.overlay(), trusted, new ArrayList<>())
+                .latest();
     }
 
-    /** Signs a deployment that outranks the {@linkplain #latestDeployment latest}, and gives it to that member. */
+    /** Names the node's deployments and revocation lists that this command cannot use. */
+    public void noteUnusableFiles(PrintWriter out) throws IOException {
+        List<IOException> problems = new ArrayList<>();
+        if (hasNode() && Files.isReadable(config.dataDirectory())) {
+            DeploymentStore.read(List.of(config.dataDirectory()), authority.overlay(), trusted, problems);
+            RevocationStore.read(config.dataDirectory(), trusted, problems);
+        }
+        problems.forEach(problem -> Terminal.say(out, "note: " + problem.getMessage()));
+    }
+
+    /** Signs a deployment that outranks the {@linkplain #latestDeployment latest} and those that members report, and gives it to that member. */
     public Deployment deploy(DeploymentPlan plan, Path data) throws IOException {
         // The lock keeps two commands from choosing one number.
         try (AuthorityFolder folder = open()) {
             Deployment last = latestDeployment(data);
-            long number = folder.nextNumber(last == null ? 0 : last.number());
+            long number = folder.nextNumber(Math.max(plan.highestReported(), last == null ? 0 : last.number()));
             Deployment signed = DeploymentStore.sign(authority, plan.order(number));
             DeploymentStore.write(data, signed);
             if (Files.isWritable(directory)) {

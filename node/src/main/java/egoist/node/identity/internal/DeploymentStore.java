@@ -1,9 +1,7 @@
 package egoist.node.identity.internal;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import egoist.node.files.DurableFiles;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.internal.Deployment;
 import egoist.node.wire.DeployedLinks;
@@ -11,41 +9,31 @@ import egoist.node.wire.DeploymentState;
 import egoist.node.wire.DeploymentState.Stage;
 import egoist.node.wire.SignedDeployment;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SignatureException;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest deployment that a node has, and what the node has done with it. A deployment is replaced only by one with a
- * higher number, so no order of arrival brings back an older one. Thread-safe.
- *
- * <p>As with a {@link RevocationStore}, commands pass a deployment to the node by writing it into the data directory.
- * Its number is part of the file's name, so two writers never overwrite each other's deployments.
- * Version 1 of the file is that of commit 20028987.
+ * The latest deployment in a node's {@link SignedStore}, and what the node has done with it. The last one that the node has
+ * followed stays in a file of its own, because the node may be unable to run a later one. Thread-safe.
  */
 public final class DeploymentStore {
     private static final String PURPOSE = "deployment";
-    private static final Pattern NAME = Pattern.compile("deployment-([0-9]{1,18})\\.signed");
-    private static final int MAX_BYTES = 8192;
+    private static final String LATEST = "deployment-";
+    private static final String FOLLOWED = "followed-deployment-";
 
-    private final @Nullable Path directory;
-    private final String overlay;
+    private final DeploymentFormat format;
     private final Supplier<List<X509Certificate>> authorities;
-    private volatile @Nullable Deployment latest;
+    private final SignedStore<Deployment> latest;
+    private final SignedStore<Deployment> followed;
     private volatile DeploymentState reported = DeploymentState.getDefaultInstance();
     private volatile Stage unreported = Stage.WAITING;
-
-    /** The authorities against which the latest deployment was last verified. */
-    @GuardedBy("this")
-    private List<X509Certificate> trusted = List.of();
 
     /**
      * Creates an empty store; {@link #reload} reads its files.
@@ -54,9 +42,10 @@ public final class DeploymentStore {
      * @param authorities supplies the authorities that are currently trusted
      */
     public DeploymentStore(@Nullable Path directory, String overlay, Supplier<List<X509Certificate>> authorities) {
-        this.directory = directory;
-        this.overlay = overlay;
+        this.format = new DeploymentFormat(LATEST, overlay);
         this.authorities = authorities;
+        this.latest = new SignedStore<>(format, directory, authorities);
+        this.followed = new SignedStore<>(new DeploymentFormat(FOLLOWED, overlay), directory, authorities);
     }
 
     public static Deployment sign(CertificateAuthority authority, DeployedLinks order) {
@@ -67,28 +56,19 @@ public final class DeploymentStore {
         return Deployment.of(order, signed.toByteString());
     }
 
-    private Deployment verify(ByteString bytes) throws GeneralSecurityException {
-        try {
-            SignedDeployment signed = SignedDeployment.parseFrom(bytes);
-            byte[] payload = signed.getPayload().toByteArray();
-            byte[] signature = signed.getSignature().toByteArray();
-            if (authorities.get().stream()
-                    .noneMatch(one -> CertificateAuthority.hasSigned(one, PURPOSE, overlay, payload, signature))) {
-                throw new SignatureException("it is not signed by this overlay's authority");
-            }
-            return Deployment.of(DeployedLinks.parseFrom(payload), bytes);
-        } catch (InvalidProtocolBufferException e) {
-            throw new SignatureException("it is malformed", e);
-        }
+    public @Nullable Deployment latest() {
+        return latest.orders().stream().findAny().orElse(null);
     }
 
-    public @Nullable Deployment latest() {
-        return latest;
+    /** Returns the last deployment that the node has followed, in this run or an earlier one. */
+    public @Nullable Deployment followed() {
+        return followed.orders().stream().findAny().orElse(null);
     }
 
     /** Returns what the node's record should state. */
     public DeploymentState state() {
-        long number = number();
+        Deployment now = latest();
+        long number = now == null ? 0 : now.number();
         DeploymentState last = reported;
         return last.getNumber() == number ? last : state(number, unreported);
     }
@@ -97,13 +77,11 @@ public final class DeploymentStore {
         return DeploymentState.newBuilder().setNumber(number).setStage(stage).build();
     }
 
-    private long number() {
-        Deployment now = latest;
-        return now == null ? 0 : now.number();
-    }
-
     /** Notes what the node has done with a deployment. */
     public void report(Deployment deployment, Stage stage) {
+        if (stage != Stage.FAILED) {
+            followed.add(deployment);
+        }
         reported = state(deployment.number(), stage);
     }
 
@@ -118,111 +96,123 @@ public final class DeploymentStore {
      * @return whether it is new
      * @throws GeneralSecurityException if it is malformed, or not signed by a trusted authority
      */
-    public synchronized boolean add(ByteString signed) throws GeneralSecurityException {
-        Deployment held = latest;
-        if (held != null && held.signed().equals(signed)) {
-            return false;
-        }
-        Deployment received = verify(signed);
-        if (received.number() <= number()) {
-            return false;
-        }
-        latest = received;
-        return true;
+    public boolean add(ByteString signed) throws GeneralSecurityException {
+        return latest.orders().stream().noneMatch(held -> held.signed().equals(signed))
+                && latest.add(format.decode(signed.toByteArray(), authorities.get()));
+    }
+
+    /** Brings the directory and the deployments in line, and returns one exception for each file that cannot be used. */
+    public List<IOException> reload() {
+        List<IOException> problems = new ArrayList<>(followed.reload());
+        followed.orders().forEach(latest::add); // it also replaces a damaged file
+        problems.addAll(latest.reload());
+        return problems;
     }
 
     /**
-     * Reads the directory, writes the latest deployment if it is missing there, and deletes the earlier ones. A file that
-     * is damaged or comes from another authority is ignored, and members send the deployment again.
+     * Reads the valid deployments in some folders, without changing them. Unreadable folders are skipped.
      *
-     * @return the failures to read or write; their messages name the files
+     * @param problems receives the files that cannot be used
      */
-    public synchronized List<IOException> reload() {
-        if (directory == null) {
-            return List.of();
-        }
-        dropUntrusted();
-        try {
-            List<Path> files = readAll(directory);
-            Deployment now = latest;
-            if (now != null) {
-                if (!now.signed().equals(contents(file(directory, now)))) {
-                    write(directory, now);
-                }
-                for (Path file : files) {
-                    if (numberOf(file) < now.number()) {
-                        Files.deleteIfExists(file);
-                    }
-                }
-            }
-            return List.of();
-        } catch (IOException e) {
-            return List.of(e);
-        }
-    }
-
-    @GuardedBy("this")
-    private void dropUntrusted() {
-        Deployment held = latest;
-        List<X509Certificate> before = trusted;
-        trusted = authorities.get();
-        try {
-            latest = held == null || before.equals(trusted) ? held : verify(held.signed());
-        } catch (GeneralSecurityException e) {
-            latest = null;
-        }
-    }
-
-    private List<Path> readAll(Path folder) throws IOException {
-        List<Path> files;
-        try (Stream<Path> all = Files.list(folder)) {
-            files = all.filter(file -> numberOf(file) >= 0).toList();
-        }
-        for (Path file : files) {
-            try {
-                if (numberOf(file) > number()) {
-                    add(contents(file));
-                }
-            } catch (GeneralSecurityException e) {
-                // It is ignored, as reload() describes.
-            }
-        }
-        return files;
-    }
-
-    /** Returns nothing for a file that cannot be read, which then counts as damaged. */
-    private static ByteString contents(Path file) {
-        try {
-            return Files.size(file) > MAX_BYTES ? ByteString.EMPTY : ByteString.copyFrom(Files.readAllBytes(file));
-        } catch (IOException e) {
-            return ByteString.EMPTY;
-        }
-    }
-
-    /** Returns the latest valid deployment in some folders, without changing them. Unreadable folders are skipped. */
-    public static @Nullable Deployment read(List<Path> folders, String overlay, List<X509Certificate> authorities) {
+    public static DeploymentStore read(
+            List<Path> folders, String overlay, List<X509Certificate> authorities, List<IOException> problems) {
         DeploymentStore store = new DeploymentStore(null, overlay, () -> authorities);
         for (Path folder : folders) {
             try {
-                store.readAll(folder);
+                store.followed.read(folder, problems);
+                store.followed.orders().forEach(store.latest::add);
+                store.latest.read(folder, problems);
             } catch (IOException e) {
                 // The folder may not exist yet, or this user may be kept out of it on purpose.
             }
         }
-        return store.latest;
+        return store;
     }
 
     /** Writes a deployment into a folder. A node that runs there reads it within a second. */
     public static void write(Path folder, Deployment deployment) throws IOException {
-        DurableFiles.write(file(folder, deployment), deployment.signed().toByteArray(), DurableFiles.Readers.EVERYONE);
+        SignedStore.write(file(folder, deployment), deployment.signed().toByteArray());
     }
 
     public static Path file(Path folder, Deployment deployment) {
-        return folder.resolve("deployment-" + deployment.number() + ".signed");
+        return folder.resolve(fileName(LATEST, deployment));
     }
 
-    private static long numberOf(Path file) {
-        Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
-        return name.matches() ? Long.parseLong(name.group(1)) : -1;
+    private static String fileName(String prefix, Deployment deployment) {
+        return prefix + deployment.number() + ".signed";
+    }
+
+    /** Version 1 of the file is that of commit 20028987. */
+    private record DeploymentFormat(String prefix, String overlay) implements SignedStore.Format<Deployment> {
+        private static final Pattern OWN_NAME = Pattern.compile("[a-z-]+([0-9]{1,18})\\.signed");
+        private static final int MAX_BYTES = 8192;
+
+        @Override
+        public String glob() {
+            return prefix + "*.signed";
+        }
+
+        @Override
+        public Pattern ownName() {
+            return OWN_NAME;
+        }
+
+        @Override
+        public String fileName(Deployment deployment) {
+            return DeploymentStore.fileName(prefix, deployment);
+        }
+
+        @Override
+        public int maxBytes() {
+            return MAX_BYTES;
+        }
+
+        @Override
+        public byte[] encode(Deployment deployment) {
+            return deployment.signed().toByteArray();
+        }
+
+        @Override
+        public Deployment decode(byte[] contents, List<X509Certificate> trusted) throws GeneralSecurityException {
+            try {
+                SignedDeployment signed = SignedDeployment.parseFrom(contents);
+                byte[] payload = signed.getPayload().toByteArray();
+                byte[] signature = signed.getSignature().toByteArray();
+                if (trusted.stream()
+                        .noneMatch(one -> CertificateAuthority.hasSigned(one, PURPOSE, overlay, payload, signature))) {
+                    throw new SignatureException("it is not signed by this overlay's authority");
+                }
+                return Deployment.of(DeployedLinks.parseFrom(payload), ByteString.copyFrom(contents));
+            } catch (InvalidProtocolBufferException e) {
+                throw new SignatureException("it is malformed", e);
+            }
+        }
+
+        @Override
+        public boolean isIntact(Path file, byte[] contents) {
+            try {
+                SignedDeployment signed = SignedDeployment.parseFrom(contents);
+                long number = DeployedLinks.parseFrom(signed.getPayload()).getNumber();
+                return !signed.getSignature().isEmpty() && file.toString().endsWith("-" + number + ".signed");
+            } catch (InvalidProtocolBufferException e) {
+                return false;
+            }
+        }
+
+        @Override
+        public long number(Deployment deployment) {
+            return deployment.number();
+        }
+
+        @Override
+        public boolean supersedes(Deployment deployment, Deployment other) {
+            return deployment.number() >= other.number();
+        }
+
+        @Override
+        public String advice(Path file) {
+            return "This node cannot use that deployment. Let the node's user read the file, or else delete it;"
+                    + " members send the latest deployment again";
+        }
     }
 }

@@ -12,6 +12,7 @@ import egoist.node.cli.TestCommands;
 import egoist.node.client.internal.StoredMembers;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.fleet.internal.LocalAuthority;
+import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.internal.DeploymentStore;
 import egoist.node.wire.DeployedLinks;
 import egoist.node.wire.StatedLinks;
@@ -26,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +35,7 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -55,6 +58,8 @@ class DeploymentTest {
 
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
 
+    private final AtomicInteger polls = new AtomicInteger();
+
     private record Run(int code, String text) {
         Run has(String... parts) {
             Stream.of(parts).forEach(part -> assertTrue(text.contains(part), part + " is not in " + text));
@@ -70,7 +75,13 @@ class DeploymentTest {
     @BeforeEach
     void startClock() {
         var unused = clock.scheduleWithFixedDelay(
-                () -> running.values().forEach(NodeSupervisor::poll), 0, 200, TimeUnit.MILLISECONDS);
+                () -> {
+                    running.values().forEach(NodeSupervisor::poll);
+                    polls.incrementAndGet();
+                },
+                0,
+                200,
+                TimeUnit.MILLISECONDS);
     }
 
     @AfterEach
@@ -222,6 +233,7 @@ class DeploymentTest {
         Await.until("the stored members", () -> !StoredMembers.addresses(data).isEmpty(), () -> data);
         stop("server");
         Files.delete(data.resolve("deployment-" + ahead + ".signed"));
+        Files.deleteIfExists(data.resolve("followed-deployment-" + ahead + ".signed"));
 
         deploy("--k=1")
                 .ends(0)
@@ -239,13 +251,79 @@ class DeploymentTest {
 
     /** Gives a member a signed deployment that the command would not make. */
     private void plant(String machine, long number, String policy) throws IOException {
+        plant(machine, LocalAuthority.load(directory.resolve("server/ca"), null), number, policy);
+    }
+
+    private void plant(String machine, CertificateAuthority signer, long number, String policy) throws IOException {
         DeployedLinks order = DeployedLinks.newBuilder()
                 .setNumber(number)
                 .setLinks(StatedLinks.newBuilder().setPolicy(policy).setK(2))
                 .build();
-        DeploymentStore.write(
-                directory.resolve(machine).resolve("egoist-data"),
-                DeploymentStore.sign(LocalAuthority.load(directory.resolve("server/ca"), null), order));
+        DeploymentStore.write(directory.resolve(machine).resolve("egoist-data"), DeploymentStore.sign(signer, order));
+    }
+
+    @Test
+    void aDeploymentOutranksThatOfAnAuthorityWhichOnlyAnotherMemberTrusts() throws Exception {
+        join("late", found());
+        deploy("--policy=k-closest", "--k=3").ends(0);
+        CertificateAuthority replaced = CertificateAuthority.create("egoist", Duration.ofDays(1));
+        Files.write(
+                directory.resolve("late/ca.crt"),
+                CertificateAuthority.pem(List.of(replaced.certificate())),
+                StandardOpenOption.APPEND);
+        at("late", "reload").ends(0);
+        plant("late", replaced, System.currentTimeMillis() + TimeUnit.DAYS.toMillis(30), "k-random");
+        await("server", "deploy --check", "have a later deployment: late");
+        deploy("--policy=k-closest", "--k=3").ends(0).has("switched: late, server\n");
+
+        // No claim of a member may use up the numbers.
+        plant("late", replaced, 999_999_999_999_999_999L, "k-random");
+        await("server", "deploy --check", "impossible deployment: late");
+        deploy("--k=2").ends(1).has("switched: server\n");
+    }
+
+    @Test
+    void aRefusedPolicyIsTriedOnceAndHoldsUpNothing() throws Exception {
+        join("late", found());
+        Path calls = directory.resolve("calls");
+        Path release = directory.resolve("release");
+        String count =
+                "try { java.nio.file.Files.writeString(%s, \"x\", CREATE, APPEND); } catch (java.io.IOException e) {}"
+                        .formatted(source(calls));
+        edit("late", "policy", "Mine.java");
+        writePolicy("late", count + "throw new IllegalStateException(\"a slip\");");
+        at("late", "reload").has("a slip");
+        awaitRetries();
+        at("late", "reload").has("a slip");
+        assertEquals("x", Files.readString(calls));
+
+        String loop =
+                "while (java.nio.file.Files.notExists(%s)) { try { Thread.sleep(50); } catch (InterruptedException e) {} }"
+                        .formatted(source(release));
+        String choice = "return Wiring.of(problem.linkable()[0]);";
+        writePolicy("late", count + loop + choice); // the node retries by itself
+        try {
+            Await.until("the second trial", () -> Files.size(calls) == 2, () -> at("late", "status"));
+            int before = polls.get();
+            await("late", "status", "trial of Mine.java has not returned");
+            assertTrue(polls.get() > before + 3, "the periodic work goes on during the trial");
+            writePolicy("late", count + choice);
+            at("late", "reload").has("earlier trial of Mine.java still runs");
+            deploy("--k=2").ends(0).has("switched: late, server\n");
+            assertEquals("xx", Files.readString(calls));
+        } finally {
+            Files.createFile(release);
+        }
+        await("late", "status", text -> text.contains("Mine.java on delay") && !text.contains("has not returned"));
+    }
+
+    private static String source(Path file) {
+        return "java.nio.file.Path.of(java.net.URI.create(\"" + file.toUri() + "\"))";
+    }
+
+    private void awaitRetries() throws Exception {
+        int due = polls.get() + 2 * NodeSupervisor.PROGRAM_RETRY_SECONDS;
+        Await.until("the retries", () -> polls.get() > due, polls::get);
     }
 
     @Test
@@ -255,16 +333,16 @@ class DeploymentTest {
             add(name);
         }
         // Single links may form one cycle by chance.
+        List<Run> runs = new ArrayList<>();
         Await.until(
                 "a split",
-                () -> Stream.of("k-closest", "k-random")
-                        .map(name -> deploy("--policy={policy: " + name + ", ring: false}", "--k=1"))
-                        .map(run -> run.ends(0).has("switched: a, b, c, d, server\n"))
-                        .toList()
-                        .get(1)
-                        .text
-                        .contains("are missing"),
-                () -> deploy("--check"));
+                () -> {
+                    String name = runs.size() % 2 == 0 ? "k-closest" : "k-random";
+                    runs.add(0, deploy("--policy={policy: " + name + ", ring: false}", "--k=1"));
+                    return runs.get(0).has("switched: a, b, c, d, server\n").code != 0;
+                },
+                () -> runs);
+        runs.get(0).ends(1).has("are missing", "went missing after this deployment\nto undo it: egoist node deploy");
         deploy("--policy=balanced-best-response", "--k=4").ends(0).has("switched: a, b, c, d, server\n");
         Await.until("all paths", () -> !deploy("--check").text.contains("are missing"), () -> deploy("--check"));
     }
@@ -283,11 +361,16 @@ class DeploymentTest {
         deploy().ends(2).has("--check");
         deploy("--policy=k-closest", "--k=1").ends(2).has("hidden members without links", "--force");
         deploy("--check").has("nothing has been deployed");
-        deploy("--policy=k-closest", "--k=1", "--force").ends(0).has("switched: a, b, server\n");
+        deploy("--policy=k-closest", "--k=1", "--force", "--wait=0").ends(0);
+        await("server", "deploy --check --wait=0", "switched: a, b, server\n");
 
         plant("server", System.currentTimeMillis() + 1000, "Mine.java");
         await("server", "status", "cannot follow deployment");
-        deploy("--check").ends(1).has("cannot run it: a, b, server\n");
+        await("server", "deploy --check --wait=0", "cannot run it: a, b, server\n");
+        deploy("--check", "--wait=0").ends(1);
+        stop("a");
+        start("a");
+        at("a", "status").has("k-closest on delay, k 1", "cannot follow deployment");
         at("server", "status").has("k-closest on delay, k 1");
 
         at("shared", "invite").ends(0);
@@ -296,6 +379,8 @@ class DeploymentTest {
 
     private void writePolicy(String machine, String body) throws IOException {
         Files.writeString(file(machine).resolveSibling("Mine.java"), """
+                import static java.nio.file.StandardOpenOption.*;
+
                 import egoist.protocol.overlay.Wiring;
                 import egoist.protocol.policy.*;
 

@@ -11,6 +11,7 @@ import egoist.node.identity.CertificateAuthority;
 import egoist.node.internal.Deployment;
 import egoist.node.internal.LinkSettings;
 import egoist.node.wire.DeployedLinks;
+import egoist.node.wire.DeploymentState.Stage;
 import egoist.node.wire.SignedDeployment;
 import egoist.protocol.PeerRecipe;
 import java.nio.file.Files;
@@ -75,6 +76,29 @@ class DeploymentStoreTest {
     }
 
     @Test
+    void theLastFollowedOneOutlastsFailuresAndRestarts() throws Exception {
+        Random random = new Random(2);
+        DeploymentStore store = open();
+        Deployment followed = null;
+        for (int number = 1; number < 30; number++) {
+            DeploymentStore.write(folder, signed(number));
+            store.reload();
+            Stage stage = Stage.forNumber(random.nextInt(4));
+            if (stage != Stage.WAITING) {
+                store.report(signed(number), stage);
+                followed = stage == Stage.FAILED ? followed : signed(number);
+            }
+            store.reload();
+            store = random.nextBoolean() ? open() : store;
+            assertEquals(followed, store.followed());
+            assertEquals(signed(number), store.latest());
+            try (Stream<Path> files = Files.list(folder)) {
+                assertEquals(followed == null ? 1 : 2, files.count());
+            }
+        }
+    }
+
+    @Test
     void onlyTheAuthorityCanSignOne() throws Exception {
         DeploymentStore store = open();
         SignedDeployment real = SignedDeployment.parseFrom(signed(1).signed());
@@ -97,7 +121,8 @@ class DeploymentStoreTest {
     @Test
     void aDamagedFileIsReplacedWhenTheDeploymentArrivesAgain() throws Exception {
         Files.writeString(DeploymentStore.file(folder, signed(7)), "damaged");
-        DeploymentStore store = open();
+        DeploymentStore store = new DeploymentStore(folder, "o", () -> trusted);
+        assertTrue(store.reload().get(0).getMessage().contains("deployment-7.signed is damaged or unreadable"));
         assertNull(store.latest());
         assertTrue(store.add(signed(7).signed()));
         assertFalse(store.add(signed(7).signed()));
@@ -109,10 +134,14 @@ class DeploymentStoreTest {
     void aDeploymentEndsWithTheTrustInItsAuthority() throws Exception {
         DeploymentStore.write(folder, signed(7));
         DeploymentStore store = open();
+        store.report(signed(7), Stage.SWITCHED);
+        store.reload();
         CertificateAuthority successor = CertificateAuthority.create("o", DAY);
         trusted = List.of(successor.certificate());
         store.reload();
         assertNull(store.latest());
+        assertNull(store.followed());
+        assertNull(open().latest());
         assertTrue(store.add(DeploymentStore.sign(successor, order(1)).signed()));
     }
 }
