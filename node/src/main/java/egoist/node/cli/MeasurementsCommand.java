@@ -2,6 +2,8 @@ package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Seconds;
+import egoist.cli.internal.Terminal;
 import egoist.node.FileTrouble;
 import egoist.node.client.internal.RoundTrips;
 import egoist.node.files.internal.FileChanges;
@@ -12,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,6 +37,8 @@ import tools.jackson.databind.JsonNode;
         footer = {"  egoist node measurements --out mine.csv", "  egoist sim what-if mine.csv"})
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class MeasurementsCommand implements Callable<Integer> {
+    private static final long PAUSE_MILLIS = 500;
+
     @Spec
     private CommandSpec spec;
 
@@ -48,8 +53,17 @@ public final class MeasurementsCommand implements Callable<Integer> {
                             + " mine.members.csv and the present links to mine.links.csv. If omitted, the matrix is printed.")
     private @Nullable Path out;
 
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            converter = Seconds.AsInt.class,
+            defaultValue = "0",
+            description = "How long to wait for a node that is not ready yet (default: ${DEFAULT-VALUE}).")
+    private int waitSeconds;
+
     @Override
     public Integer call() throws InterruptedException {
+        awaitReady();
         JsonNode members = RoundTrips.collect(node.client());
         RoundTrips trips = RoundTrips.of(members);
         PrintWriter printed = spec.commandLine().getOut();
@@ -90,6 +104,23 @@ public final class MeasurementsCommand implements Callable<Integer> {
         }
         printed.flush();
         return ExitCodes.OK;
+    }
+
+    /** A node that is still joining knows only a part of the overlay. */
+    private void awaitReady() throws InterruptedException {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
+        JsonNode status = node.client().get("/v1/status");
+        while (!status.path("ready").asBoolean(true) && System.nanoTime() - end < 0) {
+            Thread.sleep(PAUSE_MILLIS);
+            status = node.client().get("/v1/status");
+        }
+        if (!status.path("ready").asBoolean(true)) {
+            Terminal.say(
+                    spec.commandLine().getErr(),
+                    "warning: the node is not ready, so it may know only a part of the overlay: "
+                            + status.path("notReady").asString(""));
+            spec.commandLine().getErr().flush();
+        }
     }
 
     static void write(Path file, String text) {

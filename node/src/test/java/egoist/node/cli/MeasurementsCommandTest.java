@@ -67,6 +67,10 @@ class MeasurementsCommandTest {
                     "index,name\n0,\"n0\"\n1,\"n1\"\n2,\"n2\"\n3,\"n3\"\n",
                     Files.readString(folder.resolve("mine.nodes.csv")));
             assertEquals(matrix, CommandRun.of("measurements", "--api", api).out());
+            node.notReady("it has no link");
+            assertTrue(CommandRun.of("measurements", "--api", api, "--wait=1")
+                    .err()
+                    .contains("it has no link"));
             CommandRun again = CommandRun.of("measurements", "--api", api, "--out", file.toString());
             assertEquals(ExitCodes.USAGE, again.code());
             assertTrue(again.err().contains("mine.csv exists already and is not overwritten"), again.err());

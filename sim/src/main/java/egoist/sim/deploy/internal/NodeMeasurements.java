@@ -33,7 +33,7 @@ public final class NodeMeasurements {
         try {
             List<String> command = new ArrayList<>(nodeProgram(home));
             command.addAll(
-                    List.of("measurements", "--out", fresh.resolve(DELAYS).toString()));
+                    List.of("measurements", "--out", fresh.resolve(DELAYS).toString(), "--wait=60"));
             command.addAll(options);
             // Its errors, and the notice of a first build, are for the user.
             Process node = new ProcessBuilder(command)
