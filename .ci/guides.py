@@ -187,7 +187,8 @@ class Reader:
 
 
 def readme(reader: Reader, text: str) -> None:
-    _, study, policy, deployment = re.split(r"(?m)^## [123]\. ", text)
+    _, loop, study, policy, deployment = re.split(r"(?m)^## [1234]\. ", text)
+    improve(reader, loop)
     policy, table = policy.split("```text\n")
     reader.follow(study + policy)
     ranking = reader.run("server", f"{IN_TERMINAL} egoist sim compare results/study --ranking")
@@ -200,19 +201,46 @@ def readme(reader: Reader, text: str) -> None:
     timing = reader.run("server", f"java -Djmh.ignoreLock=true -jar {ROOT}/{benchmark} -p peers=50 -wi 0 -i 1 -r 100ms")
     require("us/op" in timing, f"the benchmark measures nothing:\n{timing}")
 
-    local_nodes(reader, re.findall(r"`(egoist node dev .*?)`", deployment)[0])
-    for part, named in zip(deployment.split("After more machines"), [r"They run `(\S+)`", r"deploy --policy (\S+)"], strict=True):
-        reader.follow(part)
-        expected = re.findall(named, part)[0]
-        for machine in reader.machines:
-            status = reader.run(machine, "egoist node status --wait 60")
-            require(expected in status, f"{machine} does not run {expected}:\n{status}")
+    local_nodes(reader, re.findall(r"`(egoist node dev .*?)`", table)[0])
+    reader.follow(deployment)
+    runs(reader, re.findall(r"They run `(\S+)`", deployment)[0])
+    require("Keep what runs" in reader.run("server", "egoist sim what-if"), "two linked machines are advised to change")
+    reader.run("server", "egoist node deploy --policy bounded-best-response --k 6")
+    runs(reader, "bounded-best-response")
 
 
-def local_nodes(reader: Reader, command: str) -> None:
+def runs(reader: Reader, policy: str) -> None:
+    for machine in reader.machines:
+        status = reader.run(machine, "egoist node status --wait 60")
+        require(policy in status, f"{machine} does not run {policy}:\n{status}")
+
+
+def start_trial(reader: Reader, command: str) -> subprocess.Popen[bytes]:
     nodes = reader.start("server", command + " --api-port 61224", "printed")
     reader.running.append(nodes)
     eventually("the address of the map", lambda: "live map" in reader.read("printed"))
+    return nodes
+
+
+def stop_trial(nodes: subprocess.Popen[bytes]) -> None:
+    nodes.terminate()  # lets it delete its temporary folder
+    nodes.wait(TIMEOUT_SECONDS)
+
+
+def improve(reader: Reader, text: str) -> None:
+    """Follows the loop on one machine. Its figures depend on the machine's load, so only the verdicts are checked."""
+    start, shown = (block[2] for block in BLOCK.findall(text))
+    nodes = start_trial(reader, start.strip())
+    ask = shown.splitlines()[0].removeprefix("$ ")
+    answer = reader.run("server", ask).splitlines()
+    require(answer[0] in shown and "egoist node deploy" in answer[-1], "the answer is another:\n" + "\n".join(answer))
+    reader.run("server", answer[-1].strip())
+    eventually("the advice to keep the new policy", lambda: "Keep what runs" in reader.run("server", ask))
+    stop_trial(nodes)
+
+
+def local_nodes(reader: Reader, command: str) -> None:
+    nodes = start_trial(reader, command)
 
     def get(route: str) -> str:
         return reader.run("server", f"curl -sS --noproxy '*' http://127.0.0.1:61224/{route}")
@@ -225,8 +253,7 @@ def local_nodes(reader: Reader, command: str) -> None:
     eventually("the links that the policy chooses", has_chosen)
     status = get("v1/status")
     require("mine.py" in status and not json.loads(status)["problems"], f"the policy does not run on the node:\n{status}")
-    nodes.terminate()  # lets it delete its temporary folder
-    nodes.wait(TIMEOUT_SECONDS)
+    stop_trial(nodes)
 
 
 def first_overlay(reader: Reader, text: str) -> None:
@@ -251,7 +278,7 @@ def to_real_machines(reader: Reader, text: str) -> None:
     for machine in reader.machines:
         (reader.home / machine / "spread.py").write_text(policy)
     reader.run("server", "egoist sim allow .")  # the earlier guide has done so
-    study, deployment, recording = re.split(r"(?m)^## [34]\. ", text)
+    _, question, study, deployment, recording = re.split(r"(?m)^## [1234]\. ", text)
     reader.follow(study)
 
     founding = "--name server --expose '22 to all' --topics 'news from all' "
@@ -267,11 +294,15 @@ def to_real_machines(reader: Reader, text: str) -> None:
 
     eventually("the links of all members", is_mesh)
     require("spread.py" in reader.run("server", "egoist node status"), "the status does not name the policy")
+    reader.follow(question)
+    require("Keep what runs, spread.py" in reader.read("output"), "a full mesh is advised to change")
     # The journal must replay with messages and streams too.
     reader.run("laptop", "egoist node publish news hello")
     reader.run("laptop", "ssh -p 2222")
     reader.follow(recording)
     require(reader.read("output").endswith("identical\n"), "the last command must replay the journal")
+
+    require("Keep what runs, spread.py" in reader.run("server", "egoist sim what-if real"), "the recording lacks the policy")
 
     def links(folder: str) -> int:
         rows = list(csv.DictReader(reader.read(f"server/{folder}/wirings.csv").splitlines()))

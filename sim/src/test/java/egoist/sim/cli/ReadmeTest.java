@@ -33,16 +33,22 @@ class ReadmeTest {
         assertTrue(run.out().contains("best-response and plain are tied"), run.out());
     }
 
+    /** The README promises that a simulation repeats exactly. */
     @Test
     @Tag("slow")
-    void theQuickstartPrintsTheTableThatIsShown() throws IOException {
-        Matcher table = Pattern.compile("(?s)```text\n(.+?)```")
-                .matcher(ManualPage.read("README.md").text());
-        assertTrue(table.find());
-
+    void theQuickstartPrintsTheSameTableEverywhere() {
         Run run = Run.inTerminal(80, "run", "../scenarios/quickstart.yaml", "--quiet", "--out", folder.toString());
 
-        assertTrue(run.out().contains(table.group(1)), run.out());
+        assertTrue(run.out().contains("""
+                Cost, by policy (in ms, delay, n = 50, 10 seeds, less is better)
+                policy \\ k         2       3       4       5       6       7       8   max links
+                best-response   99.7*   81.1*   74.9*   72.3*   70.7*   69.8*   69.1*       9-21
+                k-closest      204.6   133.7   111.1   101.8    96.2    93.8    91.1        5-16
+                k-random       253.8   165.3   143.6   126.3   111.4   103.3    96.7        5-15
+                k-regular      444.8   244.6   178.2   151.5   134.6   113.8   108.6         2-8
+                full-mesh       66.6^   66.6^   66.6^   66.6^   66.6^   66.6^   66.6^         49
+                * significantly best; ^ links to all peers, not ranked; --details adds intervals
+                """), run.out());
     }
 
     @Test
