@@ -1,6 +1,9 @@
 package egoist.protocol.parameter;
 
 import egoist.protocol.annotation.Internal;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -24,5 +27,23 @@ public final class Percentages {
     /** Returns the number that a percentage stands for: for {@code 7%} exactly the same as {@code 0.07}. */
     public static double fraction(String text) {
         return Double.parseDouble(text.replace("%", "").strip() + "e-2");
+    }
+
+    /** Writes a finite share as a percentage, without the errors of binary fractions. */
+    public static String text(double share) {
+        return new BigDecimal(share, MathContext.DECIMAL32)
+                        .movePointRight(2)
+                        .stripTrailingZeros()
+                        .toPlainString() + "%";
+    }
+
+    /** Returns a warning if a share was written as a bare number of 1 or more, which may have meant per cent. */
+    public static Optional<String> ambiguity(String key, String written) {
+        if (!written.matches("[1-9][0-9]{0,8}(\\.[0-9]+)?")) {
+            return Optional.empty();
+        }
+        double share = Double.parseDouble(written);
+        return Optional.of("'" + key + ": " + written + "' means " + text(share) + "; write " + text(share / 100)
+                + " or " + text(share));
     }
 }

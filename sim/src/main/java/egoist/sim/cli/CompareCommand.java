@@ -9,6 +9,7 @@ import egoist.sim.report.compare.ComparisonTable;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.Beside;
+import egoist.sim.report.compare.internal.Difference;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.FolderModes;
@@ -21,7 +22,9 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,15 +51,16 @@ import picocli.CommandLine.TypeConversionException;
             "  egoist sim compare results/rivals --against best-response",
             "  egoist sim compare results/rivals --against best-response --fail-on better",
             "  egoist sim compare results/rules --against messages.forwarding=gossip --by messages-p90-ms",
-            "  egoist sim compare results/modes --against protocol --tolerance 0.03",
+            "  egoist sim compare results/modes --against protocol --tolerance 3%%",
             "  egoist sim compare results/adoption --group adopters --against others --figure path-cost",
-            "  egoist sim compare results/a results/b --figure links --tolerance 0.01"
+            "  egoist sim compare results/a results/b --figure links --tolerance 1%%"
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:nothing got worse, or better with --fail-on better",
             "1:a bug in Egoist",
-            "2:a folder contains no usable run, or nothing could be tested",
+            "2:a folder contains no usable run, the results differ but nothing could be tested, or the verdict depends on"
+                    + " whether a tolerance like 5 means 5%% or 500%%",
             "3:something got worse, or better with --fail-on better"
         })
 final class CompareCommand implements Callable<Integer> {
@@ -90,12 +94,12 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--tolerance",
-            converter = FractionConverter.class,
+            converter = Tolerance.Converter.class,
             paramLabel = "SHARE",
             defaultValue = "0",
             description = "a difference counts only if it exceeds this share of A's mean, like 1%% or 0.01; default"
                     + " ${DEFAULT-VALUE}")
-    private double tolerance;
+    private Tolerance tolerance = Tolerance.NONE;
 
     @Option(
             names = "--fail-on",
@@ -129,10 +133,7 @@ final class CompareCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!(level > 0 && level < 1)) {
-            throw new UserError("--level must be between 0 and 1, not " + level);
-        }
-        if (!(tolerance >= 0)) {
-            throw new UserError("--tolerance must be 0 or more, not " + tolerance);
+            throw new UserError("--level must be between 0 and 1, like 5% or 0.05, not " + level);
         }
         try (RunSnapshot snapshot = new RunSnapshot()) {
             PrintWriter err = spec.commandLine().getErr();
@@ -147,46 +148,104 @@ final class CompareCommand implements Callable<Integer> {
     }
 
     private int compare(ResultFolder first, @Nullable ResultFolder second, boolean differences) {
-        Answer answer = second == null
-                ? answer(first, differences)
-                : asked.answer(
-                        Answer.storedQuestion(first).isPresent()
-                                        || Answer.storedQuestion(second).isEmpty()
-                                ? first
-                                : second,
-                        sharedDefault(first, second),
-                        question -> Answer.between(first, second, question, level, tolerance),
-                        true);
+        Answer answer = answer(first, second, differences, tolerance.share());
         if (differences
                 && answer.settings().stream()
                         .allMatch(setting -> setting.entries().size() < 2)) {
             throw new UserError(
                     "the runs have no policy, k, n, metric and seed in common with a value of " + answer.outcome());
         }
+        if (tolerance.isAmbiguous()) {
+            checkOtherReading(answer, answer(first, second, differences, tolerance.asPerCent()));
+        }
         print(answer, differences);
-        // Without a reference, the tests are against the best, so a worse row is no failure.
-        if (second == null
-                && asked.against == null
-                && !spec.commandLine().getParseResult().hasMatchedOption("--fail-on")) {
+        if (!isGate()) {
             return ExitCodes.OK;
         }
-        if (!answer.question().against().isEmpty()
-                && (failOn == Outcome.WORSE ? answer.hasWorse() : answer.hasBetter())) {
-            if (second == null && !spec.commandLine().getParseResult().hasMatchedOption("--fail-on")) {
-                PrintWriter err = spec.commandLine().getErr();
-                Terminal.say(
-                        err,
+        if (fails(answer)) {
+            if (second == null && !hasFailOn()) {
+                say(
                         "note: the exit code is 3, because a value is worse than the one named by --against, or cannot win");
-                err.flush();
             }
             return SimExitCodes.FAILED;
         }
-        if (answer.question().against().isEmpty() || answer.entries().allMatch(entry -> entry.change() == null)) {
+        checkTested(answer);
+        return ExitCodes.OK;
+    }
+
+    /** Without a reference, the tests are against the best, so a worse row is no failure. */
+    private boolean isGate() {
+        return after != null || asked.against != null || hasFailOn();
+    }
+
+    private boolean hasFailOn() {
+        return spec.commandLine().getParseResult().hasMatchedOption("--fail-on");
+    }
+
+    private boolean fails(Answer answer) {
+        return !answer.question().against().isEmpty()
+                && (failOn == Outcome.WORSE ? answer.hasWorse() : answer.hasBetter());
+    }
+
+    /** Scripts may have a bare tolerance, so it is refused only if its meaning decides what they get. */
+    private void checkOtherReading(Answer asShare, Answer asPerCent) {
+        Function<Answer, Object> verdict = answer -> isGate()
+                ? fails(answer)
+                : answer.entries().map(Answer.Entry::verdict).toList();
+        if (!verdict.apply(asShare).equals(verdict.apply(asPerCent))) {
+            throw new UserError(
+                    "--tolerance is ambiguous, and the verdict depends on it; write " + tolerance.readings());
+        }
+        say("warning: --tolerance is ambiguous; write " + tolerance.readings());
+    }
+
+    /** Refuses to pass results that differ, unless at least one row was tested. */
+    private void checkTested(Answer answer) {
+        List<Difference> rows = answer.entries()
+                .map(Answer.Entry::change)
+                .filter(Objects::nonNull)
+                .toList();
+        if (answer.question().against().isEmpty() || rows.isEmpty()) {
             throw new UserError(
                     "nothing was tested: that needs a reference (--against, or run A) and another value that both have "
                             + answer.outcome() + " in every seed, not cut off by a deadline or the end of the run");
         }
-        return ExitCodes.OK;
+        List<Difference> untested =
+                rows.stream().filter(row -> Double.isNaN(row.pValue())).toList();
+        List<Difference> differing =
+                untested.stream().filter(row -> row.difference().mean() != 0).toList();
+        if (differing.isEmpty()) {
+            return;
+        }
+        String reason = switch (differing.get(0).verdict()) {
+            case OTHER_NETWORK -> "the runs have different networks; give both the same 'seed' and 'network'";
+            case CANNOT_DIFFER -> "the compared setting has no effect";
+            default -> "one seed allows no test; raise 'seeds'";
+        };
+        if (untested.size() == rows.size()) {
+            throw new UserError("the results differ, but nothing was tested: " + reason);
+        }
+        say("warning: " + differing.size() + " of " + rows.size() + " rows differ, but were not tested: " + reason);
+    }
+
+    private void say(String text) {
+        PrintWriter err = spec.commandLine().getErr();
+        Terminal.say(err, text);
+        err.flush();
+    }
+
+    private Answer answer(ResultFolder first, @Nullable ResultFolder second, boolean differences, double tolerated) {
+        if (second == null) {
+            return answer(first, differences, tolerated);
+        }
+        return asked.answer(
+                Answer.storedQuestion(first).isPresent()
+                                || Answer.storedQuestion(second).isEmpty()
+                        ? first
+                        : second,
+                sharedDefault(first, second),
+                question -> Answer.between(first, second, question, level, tolerated),
+                true);
     }
 
     /** Runs whose default questions differ are compared by their cost, so that their order does not choose the figure. */
@@ -195,9 +254,9 @@ final class CompareCommand implements Callable<Integer> {
         return question.equals(Answer.defaultQuestion(second)) ? question : Question.DEFAULT;
     }
 
-    private Answer answer(ResultFolder run, boolean differences) {
+    private Answer answer(ResultFolder run, boolean differences, double tolerated) {
         if (!asked.given() && Answer.storedQuestion(run).isEmpty()) {
-            return Answer.byDefault(run, level, tolerance)
+            return Answer.byDefault(run, level, tolerated)
                     .orElseThrow(() ->
                             new UserError("in " + before + ", there is no value of cost; name a measure with --by"));
         }
@@ -205,8 +264,8 @@ final class CompareCommand implements Callable<Integer> {
                 run,
                 Answer.defaultQuestion(run),
                 question -> differences && !ranking
-                        ? Answer.ofDifferences(run, question, level, tolerance)
-                        : Answer.of(run, question, level, tolerance),
+                        ? Answer.ofDifferences(run, question, level, tolerated)
+                        : Answer.of(run, question, level, tolerated),
                 differences);
     }
 
@@ -245,8 +304,14 @@ final class CompareCommand implements Callable<Integer> {
             out.print(ComparisonTable.of(
                     answer, names(answer.question()), format, !differences, details, Terminal.columns(out)));
         }
-        out.flush();
         PrintWriter err = spec.commandLine().getErr();
+        if (answer.tolerance() > 0) {
+            Terminal.say(
+                    forPeople ? out : err,
+                    (format == ResultTable.Format.MARKDOWN ? "\n" : "") + "tolerance: differences of up to "
+                            + Percentages.text(answer.tolerance()) + " do not count");
+        }
+        out.flush();
         err.print(forPeople ? "" : table.notes(details, Terminal.columns(err)));
         int alone = answer.changes().onlyA().size() + answer.changes().onlyB().size();
         if (after != null && alone > 0 && (ranking || format == ResultTable.Format.CSV)) {

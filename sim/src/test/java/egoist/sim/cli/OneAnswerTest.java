@@ -140,7 +140,10 @@ class OneAnswerTest {
                         .summaryStatistics();
                 loses |= gaps.getMin() > 1 || gaps.getAverage() > 10;
             }
-            Run.egoist(command).expect(loses ? 3 : 0);
+            boolean untested = tests.path("rows")
+                    .valueStream()
+                    .noneMatch(row -> row.path("p").isNumber());
+            Run.egoist(command).expect(loses ? 3 : untested ? 2 : 0);
         }
     }
 

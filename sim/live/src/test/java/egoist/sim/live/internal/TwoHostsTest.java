@@ -127,7 +127,7 @@ class TwoHostsTest {
                 study.results().toString(),
                 simulation.results().toString(),
                 "--by=directed-links",
-                "--tolerance=10");
+                "--tolerance=1000%");
         assertTrue(compared.contains("directed-links, paired seed by seed"), compared);
         study.verify(0);
         Study.awaitNoThreads();
