@@ -3,6 +3,7 @@ package egoist.node.cli;
 import egoist.config.Setting;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.internal.ConfigSource;
+import egoist.protocol.parameter.Percentages;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -26,11 +27,17 @@ final class IgnoredSettings {
         file(options).forEach(warning -> err.println("egoist node: " + warning));
     }
 
-    /** Returns a warning for each setting that is left out because it would take the metric's costs for delays. */
+    /**
+     * Returns a warning for each setting that is left out because it would take the metric's costs for delays, and for a share
+     * whose bare number may have meant per cent.
+     */
     static List<String> underMetric(NodeConfig config) {
         String metric = config.recipe().metric();
         List<String> warnings = new ArrayList<>();
         for (Setting setting : config.settings()) {
+            if (setting.path().matches("protocol\\.announce-change|policy\\.(epsilon|redundancy)")) {
+                Percentages.ambiguity(setting.path(), setting.value()).ifPresent(warnings::add);
+            }
             boolean needsDelays = switch (setting.path()) {
                 case "protocol.audit" -> setting.value().equals("coordinates");
                 case "policy.validation" -> config.recipe().own() == null;

@@ -31,6 +31,15 @@ class IgnoredSettingsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"5, true", "1, true", "5%, false", "500%, false", "0.05, false"})
+    void aBareShareOfOneOrMoreCausesAWarning(String value, boolean warns) {
+        List<String> settings = List.of("security.insecure=true", "protocol.announce-change=" + value);
+        NodeConfig config = ConfigSource.valid(new NodeConfigReader(Map.of()).read(null, GivenSetting.sets(settings)));
+        String warning = "'protocol.announce-change: N' means N00%; write N% or N00%".replace("N", value);
+        assertEquals(warns ? List.of(warning) : List.of(), IgnoredSettings.underMetric(config));
+    }
+
+    @ParameterizedTest
     @CsvSource({"protocol.filter, 4", "protocol.source, coordinates"})
     void aSettingThatIsRefusedUnderAnotherMetricIsTheOneThatIsMarked(String key, String value) {
         List<String> settings =

@@ -58,8 +58,16 @@ final class Violations {
     }
 
     Problem outOfRange(YamlValue value, KeyPath path, Shape shape, String shown) {
-        return Problem.of(
-                ConfigCodes.OUT_OF_RANGE, value.origin(), path, "must be " + shape.expects() + ", not " + shown);
+        boolean perCent = shape instanceof Shape.Scalar scalar
+                && scalar.parameter().allowed().contains(Parameter.PERCENT)
+                && shown.matches("[1-9][0-9]{0,8}(\\.[0-9]+)?")
+                && Double.parseDouble(shown) / 100 <= scalar.parameter().max();
+        return new Problem(
+                ConfigCodes.OUT_OF_RANGE,
+                value.origin(),
+                path.toString(),
+                "must be " + shape.expects() + ", not " + shown,
+                perCent ? List.of("for per cent, write " + shown + "%") : List.of());
     }
 
     Problem empty(YamlValue value, KeyPath path) {

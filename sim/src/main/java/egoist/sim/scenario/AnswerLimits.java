@@ -47,6 +47,7 @@ final class AnswerLimits {
                             freeKnowledge(scenario),
                             unseenFaults(scenario).stream(),
                             lateJoins(scenario).stream(),
+                            BareShares.notes(scenario),
                             FaultNotes.of(scenario),
                             faultsInWarmup(scenario).stream(),
                             slowNetwork(scenario).stream())

@@ -14,6 +14,8 @@ public enum NoteKind {
     IGNORED_QUESTION,
     DIFFERENT_RUNS,
     LATE_JOINS,
+    /** A bare number stands for a share, but may have meant per cent. */
+    BARE_SHARE,
     /** A fault may hit other peers than were meant. */
     FAULT_PEERS,
     /** A run has no figures on the recovery. */
