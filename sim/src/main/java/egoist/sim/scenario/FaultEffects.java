@@ -9,6 +9,7 @@ import egoist.sim.fault.FaultModels;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.NumberStyle;
+import egoist.sim.scenario.internal.ScenarioChurn;
 import egoist.sim.scenario.internal.TimedFaults;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,7 +21,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** States how many peers each timed fault hits. It follows each seed's churn and crashes, which are the same for all policies. */
+/**
+ * States how many peers each timed fault hits. It follows each seed's churn and crashes, and gives no number that depends on the
+ * policy.
+ */
 final class FaultEffects {
     private final Scenario scenario;
     private final SeedWorld world;
@@ -29,6 +33,9 @@ final class FaultEffects {
 
     /** For each fault, the number of its peers that are online when it starts. */
     private final int[] hit;
+
+    /** The crashes whose victims depend on the policy's links. */
+    private final BitSet dependsOnLinks = new BitSet();
 
     private FaultEffects(Scenario scenario, SeedWorld world) {
         this.scenario = scenario;
@@ -81,6 +88,7 @@ final class FaultEffects {
                             crashes.victims(faults.get(i)).filter(online::get).toArray();
                     IntStream.of(stopped).forEach(online::clear);
                     hit[i] = stopped.length;
+                    dependsOnLinks.set(i, faults.get(i).readsLinks() || followsBusiest(i));
                 }
             }
             changes.forEach(event -> online.set(event.peer(), event.kind() == ChurnEvent.Kind.JOIN));
@@ -103,33 +111,61 @@ final class FaultEffects {
             String key = "faults[" + i + "]";
             if (TimedFaults.isTimed(fault, end)) {
                 String listed = scenario.setting(key + ".peers");
-                notes.add(NoteKind.FAULT_EFFECT.note(
-                        key + ": at " + scenario.setting(key + ".from") + ", " + (isEstimated(i) ? "about " : ""),
-                        hit[i],
-                        " of " + world.peers + " peers " + verb(key + ".")
-                                + (fault.untilMicros() < end ? " until " + scenario.setting(key + ".until") : "")
-                                + (fault.readsLinks() ? " (the busiest)" : "")
-                                + (listed.matches("\\d+") ? " (number " + listed + ")" : "")));
+                String start = key + ": at " + scenario.setting(key + ".from") + ", ";
+                String effect = " peers " + verb(key + ".")
+                        + (fault.untilMicros() < end ? " until " + scenario.setting(key + ".until") : "")
+                        + (fault.readsLinks() ? " (the busiest)" : "")
+                        + (listed.matches("\\d+") ? " (number " + listed + ")" : "");
+                notes.add(
+                        isCounted(i)
+                                ? NoteKind.FAULT_EFFECT.note(start, hit[i], " of " + world.peers + effect)
+                                : NoteKind.FAULT_EFFECT.note(start + "its online" + effect));
             }
         }
         return notes;
     }
 
-    /** Which peers are the busiest depends on the policy, and with it which of them churn or a list would have taken anyway. */
-    private boolean isEstimated(int index) {
+    /**
+     * Returns whether a fault hits the same number of peers under every policy. The busiest peers depend on the policy, and while
+     * they are down, so does the number of online peers in any given set.
+     */
+    private boolean isCounted(int index) {
         Fault fault = faults.get(index);
-        boolean meetsBusiest = IntStream.range(0, faults.size())
-                .filter(other -> other != index)
-                .mapToObj(faults::get)
-                .anyMatch(other -> other.readsLinks()
-                        && other.fromMicros() <= fault.fromMicros()
-                        && fault.fromMicros() <= other.untilMicros());
-        return (fault.readsLinks() && fault.fromMicros() < scenario.timing().joinOverMicros())
-                || (meetsBusiest
-                        && !(fault.isCrash()
-                                && churn.isEmpty()
-                                && FaultModels.lists(scenario.faults().get(index))
-                                        .isEmpty()));
+        long joined = scenario.timing().joinOverMicros();
+        // The first joins are not followed. A fault that lasts from the start meets all of them.
+        if (fault.fromMicros() < joined && (fault.fromMicros() > 0 || fault.untilMicros() < joined)) {
+            return false;
+        }
+        // Without churn, a crash that draws its peers finds as many as it asks for, whichever are down.
+        return !followsBusiest(index)
+                || (fault.isCrash()
+                        && !ScenarioChurn.exists(scenario)
+                        && IntStream.range(0, faults.size())
+                                .noneMatch(other -> isListedCrash(other)
+                                        && (other == index || precedes(other, index))
+                                        && followsBusiest(other)));
+    }
+
+    private boolean isListedCrash(int index) {
+        return faults.get(index).isCrash()
+                && !FaultModels.lists(scenario.faults().get(index)).isEmpty();
+    }
+
+    /** Returns whether a fault starts while a crash holds the busiest peers, or peers that it drew in their absence. */
+    private boolean followsBusiest(int index) {
+        return IntStream.range(0, faults.size())
+                .anyMatch(other -> precedes(other, index)
+                        && faults.get(index).fromMicros() <= faults.get(other).untilMicros()
+                        && dependsOnLinks.get(other));
+    }
+
+    /** Returns whether a fault is a crash that takes effect before another fault starts. */
+    private boolean precedes(int index, int other) {
+        Fault fault = faults.get(index);
+        Fault later = faults.get(other);
+        return fault.isCrash()
+                && (fault.fromMicros() < later.fromMicros()
+                        || (fault.fromMicros() == later.fromMicros() && (index < other || !later.isCrash())));
     }
 
     private String verb(String prefix) {

@@ -3,11 +3,13 @@ package egoist.sim.report.compare.internal;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NoteKind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.NullNode;
 
 /** Words what the timed faults of an answer did, such as {@code faults[0]: at 10m, 6 of 20 peers crashed}. */
 public final class FaultLines {
@@ -51,16 +53,17 @@ public final class FaultLines {
         return lines;
     }
 
-    /** Returns an object for each fault at each point, with the least and the greatest number of peers that it hit. */
+    /** Returns an object for each fault at each point, with the least and the greatest number of peers that it hit, if known. */
     List<Map<String, Object>> json() {
         return effects.stream()
                 .<Map<String, Object>>map(note -> {
                     List<Integer> counts = note.statement().numbers();
-                    return new TreeMap<>(Map.of(
-                            "text", note.summary(),
-                            "point", String.join("", note.scope().points()),
-                            "min_peers", counts.stream().reduce(Math::min).orElse(0),
-                            "max_peers", counts.stream().reduce(Math::max).orElse(0)));
+                    Map<String, Object> fields = new TreeMap<>();
+                    fields.put("text", note.summary());
+                    fields.put("point", String.join("", note.scope().points()));
+                    fields.put("min_peers", counts.isEmpty() ? NullNode.getInstance() : Collections.min(counts));
+                    fields.put("max_peers", counts.isEmpty() ? NullNode.getInstance() : Collections.max(counts));
+                    return fields;
                 })
                 .toList();
     }
