@@ -178,11 +178,13 @@ final class VerifyCommand implements Callable<Integer> {
         }
         live.summary().ifPresent(spec.commandLine().getOut()::println);
         traces(before, new ResultFolder(again), differences);
+        boolean otherEvents = !differences.isEmpty();
         CsvComparison files =
                 CsvComparison.of(directory, again, recorded.isOfThisBuild(), SampledOutages.areIn(before));
         differences.addAll(0, files.differences());
         if (!differences.isEmpty()) {
-            differences.addAll(0, recorded.isOfThisBuild() ? List.of() : ResultCorrections.of(before, sweep));
+            differences.addAll(
+                    0, recorded.isOfThisBuild() ? List.of() : ResultCorrections.of(before, sweep, otherEvents));
             differences.addAll(0, recorded.otherLostInputs(keys));
         }
         differences.addAll(0, recorded.changedInputs(keys));

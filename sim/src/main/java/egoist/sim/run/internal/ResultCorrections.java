@@ -9,6 +9,7 @@ import egoist.protocol.policy.internal.UndeclaredPolicy;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.Sweep;
+import egoist.sim.scenario.internal.ScenarioChurn;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,8 +26,12 @@ public final class ResultCorrections {
 
     private ResultCorrections() {}
 
-    /** Returns a line for each reason that applies to a stored run of a sweep. */
-    public static List<String> of(ResultFolder stored, Sweep sweep) {
+    /**
+     * Returns a line for each reason that applies to a stored run of a sweep.
+     *
+     * @param otherEvents whether the repetition had other events, rather than only other figures
+     */
+    public static List<String> of(ResultFolder stored, Sweep sweep, boolean otherEvents) {
         String version = stored.manifest().path("egoist").asString("");
         boolean older = UP_TO_0_12.matcher(version).matches();
         Set<String> reasons = new LinkedHashSet<>();
@@ -40,6 +45,9 @@ public final class ResultCorrections {
                 if (hasDistantMembers(scenario)) {
                     reasons.add(
                             "a member is alive while links lead to it now; versions up to 0.13 took it for dead unless a peer or its partners could ping it");
+                } else if (otherEvents && mayAskAboutCrashes(scenario)) {
+                    reasons.add(
+                            "peers ask about a crashed member while links lead to it now, which shifts their random numbers; versions up to 0.13 did not");
                 }
             }
         }
@@ -47,11 +55,24 @@ public final class ResultCorrections {
     }
 
     private static boolean hasDistantMembers(Scenario scenario) {
+        return followsLinks(scenario) && hasFault(scenario, OBSTACLES);
+    }
+
+    /** The links to a silent member last if the neighbour that should withdraw them has failed too. */
+    private static boolean mayAskAboutCrashes(Scenario scenario) {
+        return followsLinks(scenario)
+                && (ScenarioChurn.exists(scenario) || hasFault(scenario, Set.of("crash", "pause")));
+    }
+
+    private static boolean followsLinks(Scenario scenario) {
         return scenario.simulated()
                 && !scenario.partialViews()
-                && scenario.protocol().flag("distant-members")
-                && IntStream.range(0, scenario.faults().size())
-                        .anyMatch(i -> OBSTACLES.contains(scenario.setting("faults[" + i + "].fault")));
+                && scenario.protocol().flag("distant-members");
+    }
+
+    private static boolean hasFault(Scenario scenario, Set<String> names) {
+        return IntStream.range(0, scenario.faults().size())
+                .anyMatch(i -> names.contains(scenario.setting("faults[" + i + "].fault")));
     }
 
     private static void addOlderReasons(Sweep sweep, Set<String> reasons) {
