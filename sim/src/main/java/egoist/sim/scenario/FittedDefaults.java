@@ -137,7 +137,11 @@ final class FittedDefaults {
         String period = protocol.choice("announce").equals("periodic") ? "announce-period" : "refresh";
         if (protocol.micros("expiry") < 3 * protocol.micros(period)) {
             fit("protocol.expiry", 3 * protocol.micros(period), 0, 3 * DAY);
-            fit("protocol." + period, protocol.micros("expiry") / 3, 1000 * MILLISECOND, DAY);
+            fit(
+                    "protocol." + period,
+                    protocol.micros("expiry") / 3,
+                    (period.equals("refresh") ? 1000 : 10) * MILLISECOND,
+                    DAY);
         }
     }
 

@@ -185,7 +185,14 @@ final class MessagesBlock {
         List<Problem> problems = new ArrayList<>();
         Scenario.Timing timing = scenario.timing();
         long measuredMicros = timing.durationMicros() - Math.max(timing.warmupMicros(), load.fromMicros());
-        if (measuredMicros <= load.deadlineMicros()) {
+        if (load.fromMicros() >= timing.durationMicros()) {
+            problems.add((own.has("from") ? own : block)
+                    .problem(
+                            ScenarioCodes.NOTHING_MEASURED,
+                            "from",
+                            "no message would be measured: publishing starts after the run has ended",
+                            "start it earlier, or lengthen 'duration'"));
+        } else if (measuredMicros <= load.deadlineMicros()) {
             problems.add(own.blockProblem(
                     ScenarioCodes.NOTHING_MEASURED,
                     "no message would be measured: the deadline of " + Durations.text(load.deadlineMicros())

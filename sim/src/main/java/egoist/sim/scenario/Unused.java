@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Reports settings that were given but have no effect. They are not errors, because one scenario may be run in several ways.
@@ -84,7 +85,7 @@ public final class Unused {
         }
         List<String> notes = new ArrayList<>(droppedDegrees(base));
         points.stream()
-                .flatMap(point -> TodaysLinks.notes(point).stream())
+                .flatMap(point -> Stream.concat(TodaysLinks.notes(point).stream(), MessageDefaults.notes(point)))
                 .distinct()
                 .forEach(notes::add);
         keys.forEach((sentence, paths) -> notes.add(sentence.subject + " does not use " + String.join(", ", paths)

@@ -37,10 +37,8 @@ final class UpkeepRules {
                         uses.policies((policy, cell) -> need(policy, cell).equals(need)), need, problems));
         refuse(
                 uses.key(
-                        "messages",
-                        scenario.publishes() && scenario.messages().repair(),
-                        "messages with 'repair: true'"),
-                "repair needs both ends of a link; set 'messages.repair: false'",
+                        "messages", scenario.publishes() && scenario.messages().repair(), "messages that are repaired"),
+                "repair needs both ends of a link; set 'messages.repair: false' in mode protocol",
                 problems);
         refuse(
                 uses.values("groups\\.[^.]+\\.accepts-links", value -> !Boolean.parseBoolean(value)),

@@ -183,12 +183,19 @@ final class WorldChecks {
             List<String> help = new ArrayList<>();
             Nearest.question(group, names).ifPresent(help::add);
             help.add(names.isEmpty() ? "declare it under 'groups'" : "there are " + String.join(", ", names));
-            problems.add(Problem.of(
-                    ScenarioCodes.BAD_GROUP,
-                    section.origin("applications", application, Eclipse.GROUP),
-                    KeyPath.ROOT.child("applications").child(application).child(Eclipse.GROUP),
-                    "there is no group '" + group + "'",
-                    help.toArray(String[]::new)));
+            Section item = section.item("applications", application);
+            String[] lines = help.toArray(String[]::new);
+            problems.add(
+                    item.origin(Eclipse.GROUP).isDefault()
+                            ? item.blockProblem(
+                                    ScenarioCodes.BAD_GROUP,
+                                    "eclipse needs a group '" + group + "', or the name of another in 'group'",
+                                    lines)
+                            : item.problem(
+                                    ScenarioCodes.BAD_GROUP,
+                                    Eclipse.GROUP,
+                                    "there is no group '" + group + "'",
+                                    lines));
         }
     }
 

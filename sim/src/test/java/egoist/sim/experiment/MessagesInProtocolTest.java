@@ -266,7 +266,10 @@ class MessagesInProtocolTest {
     @Test
     void peersWithPartialViewsRunEveryRuleButTree() {
         String[] partial = {"protocol.view=partial", "policies=[perigee-subset]", "k=8", ROUGH[0]};
-        assertTrue(read(partial).problems().toString().contains("needs the links of all peers"));
+        assertTrue(read(with(partial, "messages.forwarding=tree"))
+                .problems()
+                .toString()
+                .contains("needs the links of all peers"));
         assertEquals(
                 1, value(run(with(partial, "messages.forwarding=gossip")), "delivered-share", "surviving-sources"));
     }

@@ -88,8 +88,8 @@ class ModeSupportTest {
         the default        | messages={rate: 1, forwarding: flood}
         `messages.repair: false` | messages={rate: 1, forwarding: turbine, repair: false}
         tree               | messages={rate: 1, forwarding: tree}
-        pieces             | messages={rate: 1, forwarding: gossipsub}
-        pieces             | messages={rate: 1, forwarding: turbine}
+        pieces             | messages={rate: 1, forwarding: gossipsub, repair: true}
+        pieces             | messages={rate: 1, forwarding: turbine, repair: true}
         downlinks          | messages={rate: 1, forwarding: flood, downlink-mbps: 0.5}
         shared             | messages={rate: 1, forwarding: flood, sending: shared}
         slow-start         | messages={rate: 1, forwarding: flood, slow-start: true}
