@@ -6,6 +6,7 @@ import egoist.cli.internal.Terminal;
 import egoist.protocol.parameter.Percentages;
 import egoist.sim.report.ResultTable;
 import egoist.sim.report.compare.ComparisonTable;
+import egoist.sim.report.compare.internal.AdviceText;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.Beside;
@@ -22,7 +23,9 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -158,7 +161,11 @@ final class CompareCommand implements Callable<Integer> {
         if (tolerance.isAmbiguous()) {
             checkOtherReading(answer, answer(first, second, differences, tolerance.asPerCent()));
         }
-        print(answer, differences);
+        // The verdict on a real overlay answers the stored question, without a tolerance.
+        Optional<AdviceText> advice = second == null && !asked.given() && !ranking && tolerance.share() == 0
+                ? AdviceText.of(first)
+                : Optional.empty();
+        advice.ifPresentOrElse(given -> printWithVerdict(answer, given), () -> print(answer, differences));
         if (!isGate()) {
             return ExitCodes.OK;
         }
@@ -332,6 +339,24 @@ final class CompareCommand implements Callable<Integer> {
                     "note: every policy runs inside Egoist's protocol, so its traffic includes link state and pings that other systems do not send");
         }
         err.flush();
+    }
+
+    /** Prints the answer about a real overlay. A pipe gets the whole table, whose rows scripts rely on. */
+    private void printWithVerdict(Answer answer, AdviceText advice) {
+        PrintWriter out = spec.commandLine().getOut();
+        int columns = Terminal.columns(out);
+        ResultTable.Format format = output.format();
+        if (format == ResultTable.Format.JSON) {
+            out.print(ComparisonTable.json(answer, Map.of(AdviceText.FIELD, advice.json())));
+        } else if (format == ResultTable.Format.TABLE && !details && columns != Terminal.NONE) {
+            out.print(advice.table(columns) + advice.closing(columns));
+        } else {
+            print(answer, false);
+            if (format != ResultTable.Format.CSV) {
+                out.print(format == ResultTable.Format.MARKDOWN ? advice.markdown() : advice.closing(columns));
+            }
+        }
+        out.flush();
     }
 
     private ComparisonTable.Names names(Question question) {

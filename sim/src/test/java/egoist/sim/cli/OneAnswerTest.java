@@ -140,7 +140,8 @@ class OneAnswerTest {
                         .summaryStatistics();
                 loses |= gaps.getMin() > 1 || gaps.getAverage() > 10;
             }
-            boolean untested = tests.path("rows")
+            boolean untested = json(command)
+                    .path("rows")
                     .valueStream()
                     .noneMatch(row -> row.path("p").isNumber());
             Run.egoist(command).expect(loses ? 3 : untested ? 2 : 0);

@@ -9,6 +9,7 @@ import egoist.protocol.policy.internal.UndeclaredPolicy;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.Sweep;
+import egoist.sim.scenario.internal.PresentOverlay;
 import egoist.sim.scenario.internal.ScenarioChurn;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Names the reasons why a study had other results in versions up to 0.13. */
+/** Names the reasons why a study had other results in versions up to 0.14. */
 public final class ResultCorrections {
     private static final Pattern UP_TO_0_12 = Pattern.compile("0\\.(\\d|1[012])\\..*");
 
@@ -51,7 +52,17 @@ public final class ResultCorrections {
                 }
             }
         }
+        if ((older || version.matches("0\\.1[34]\\..*")) && studiesRealOverlay(sweep.base())) {
+            reasons.add(
+                    "'today' keeps links without a round trip, and its two-way rivals get an even k now; versions up to 0.14 dropped those links, and could study two values of k");
+        }
         return List.copyOf(reasons);
+    }
+
+    private static boolean studiesRealOverlay(Scenario scenario) {
+        return Boolean.parseBoolean(scenario.setting(PresentOverlay.TODAY))
+                && scenario.policies().stream()
+                        .anyMatch(policy -> policy.label().equals(PresentOverlay.TODAY));
     }
 
     private static boolean hasDistantMembers(Scenario scenario) {
