@@ -10,6 +10,7 @@ import egoist.program.Sha256;
 import egoist.program.internal.AllowList;
 import egoist.program.internal.CheckedRule;
 import egoist.program.internal.MeasureScript;
+import egoist.program.internal.PythonInterpreter;
 import egoist.program.internal.ScriptOutput;
 import egoist.program.internal.ScriptProgram;
 import egoist.program.internal.UnstartedProgram;
@@ -278,7 +279,7 @@ public final class OwnPrograms {
             String python = cache.values().stream()
                     .flatMap(program -> Stream.ofNullable(program.facts().get(ScriptProgram.EXECUTABLE)))
                     .findFirst()
-                    .orElseGet(() -> ScriptProgram.python(System.getenv()));
+                    .orElseGet(() -> PythonInterpreter.command(file, System.getenv()));
             if (wanted == Measure.class) {
                 int seconds = ScriptProgram.timeout(named, MeasureScript.SECONDS);
                 return ScriptProgram.open(named.name(), file, MeasureScript.class, seconds, python, output)

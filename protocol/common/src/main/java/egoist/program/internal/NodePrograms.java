@@ -133,7 +133,7 @@ public final class NodePrograms {
         // Not a method reference, because a node that rotates its log replaces System.err later.
         ScriptOutput output =
                 ScriptOutput.unlimited(String.valueOf(named.file().getFileName()), line -> System.err.println(line));
-        return ScriptProgram.open(
-                named.name(), named.file(), wanted, decisionSeconds, ScriptProgram.python(environment), output, true);
+        String python = PythonInterpreter.command(named.file(), environment);
+        return ScriptProgram.open(named.name(), named.file(), wanted, decisionSeconds, python, output, true);
     }
 }

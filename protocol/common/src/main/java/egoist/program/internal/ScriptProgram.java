@@ -133,12 +133,6 @@ public final class ScriptProgram {
         return file.endsWith(".py");
     }
 
-    /** Returns the command of the Python interpreter: {@code $EGOIST_PYTHON}, or else {@code python3}. */
-    public static String python(Map<String, String> environment) {
-        String given = environment.get("EGOIST_PYTHON");
-        return given == null || given.isBlank() ? "python3" : given;
-    }
-
     private List<String> command(String interpreter) {
         return isPython() ? PythonDriver.command(interpreter, path) : List.of(path.toString());
     }
