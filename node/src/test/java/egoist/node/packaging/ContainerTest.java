@@ -1,6 +1,7 @@
 package egoist.node.packaging;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -107,6 +108,24 @@ class ContainerTest {
         ContainerNode.publish(variables, other, root.resolve("other"));
         assertEquals(variables, ContainerNode.addTo(variables, other));
         assertTrue(Files.isSameFile(data, root.resolve("tmp/egoist-run/data")));
+    }
+
+    /** Under buildah, 'docker run --init' or a shell, the command is not process 1. */
+    @Test
+    void aNewNodeIsKnownToEndWithTheContainer() throws Exception {
+        try {
+            String output = output(
+                    0,
+                    ClassPath.nodeCommand("invite", "--listen=" + Loopback.freeEndpoint(), "--api.listen=127.0.0.1:0"));
+            assertTrue(output.contains("the node ends with this container"), output);
+            assertFalse(output.contains("in the background") || output.contains("service install"), output);
+            assertTrue(NodePresence.isRunning(root.resolve("etc/egoist/egoist-data")), "a shell may still use it");
+        } finally {
+            NodePresence.process(root.resolve("etc/egoist/egoist-data")).ifPresent(node -> {
+                node.destroyForcibly();
+                node.onExit().join();
+            });
+        }
     }
 
     @Test

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  * cannot name the node's files in variables, because those would override the user's own configuration.
  */
 public final class ContainerNode {
-    private static final String FOLDER = "EGOIST_RUN_DIR";
+    /** The variable that names the folder. The image sets it. */
+    public static final String FOLDER = "EGOIST_RUN_DIR";
+
     private static final String DATA = "data";
     private static final String CONFIG = "config";
 

@@ -5,6 +5,7 @@ import egoist.cli.UserError;
 import egoist.node.client.internal.NodeStop;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.internal.ConfigSource;
+import egoist.node.fleet.internal.PackageLayout.Host;
 import egoist.node.log.internal.NodeLog;
 import egoist.node.service.internal.Account;
 import egoist.node.service.internal.BackgroundNode;
@@ -13,6 +14,7 @@ import egoist.node.service.internal.Launchd;
 import egoist.node.service.internal.ServiceFiles;
 import egoist.node.service.internal.Systemd;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,7 +52,7 @@ public interface NodeRunner {
             throws IOException, InterruptedException {
         String os = System.getProperty("os.name");
         if (!os.equals("Linux") && !os.startsWith("Mac")) {
-            return new Background(file);
+            return new Background(file, Host.WITHOUT_SERVICES);
         }
         Account account = Account.current(environment);
         InitSystem system = os.equals("Linux") ? new Systemd(account) : new Launchd(account);
@@ -73,16 +75,21 @@ public interface NodeRunner {
             throw new UserError(file + " belongs to " + Files.getOwner(file).getName() + ", who could not use the data"
                     + " of a node that root has run: run this command as that user, or add --no-start");
         }
-        return new Background(file);
+        return new Background(file, layout.host(environment));
     }
 
     /** Runs the node in a process that outlives the command. */
     final class Background implements NodeRunner {
+        private static final String ENDS =
+                "the node ends with this container: run the container again, with the same volumes and without a command";
+
         private final Path file;
+        private final Host host;
         private volatile @Nullable BackgroundNode node;
 
-        private Background(Path file) {
+        private Background(Path file, Host host) {
             this.file = file;
+            this.host = host;
         }
 
         @Override
@@ -107,17 +114,35 @@ public interface NodeRunner {
 
         @Override
         public List<String> keep(NodeConfig config) throws InterruptedException {
-            if (ProcessHandle.current().pid() == 1) {
+            if (ProcessHandle.current().pid() == 1 || (host == Host.IMAGE && isContainersCommand())) {
                 NodeStop.stop(config, true);
-                return List.of("the node ends with this container: run the container again, with the same volumes and"
-                        + " without a command");
+                return List.of(ENDS);
             }
+            // A shell in a container may go on using the node, so it is not stopped there.
             String option = ConfigSource.configOption(file);
-            return List.of(
-                    "the node runs in the background (process "
-                            + Objects.requireNonNull(node).pid() + ") and logs to " + NodeLog.beside(file),
-                    "'egoist node leave" + option + "' stops it, and 'egoist node service install" + option
-                            + "' starts it at every boot");
+            String process = "(process " + Objects.requireNonNull(node).pid() + ") and logs to " + NodeLog.beside(file);
+            String runs = "the node runs in the background " + process;
+            String leave = "'egoist node leave" + option + "' stops it";
+            return switch (host) {
+                case IMAGE -> List.of(ENDS, "until then it runs " + process + "; " + leave);
+                case CONTAINER -> List.of(runs, leave + ", and so does the end of this container");
+                case WITHOUT_SERVICES ->
+                    List.of(runs, leave + ", and 'egoist node start --background" + option + "' starts it again");
+                case WITH_SERVICES ->
+                    List.of(runs, leave + ", and 'egoist node service install" + option + "' starts it at every boot");
+            };
+        }
+
+        /** Returns whether the parent process is buildah, or a minimal init that ends with this command. */
+        private static boolean isContainersCommand() {
+            long parent =
+                    ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(0L);
+            try {
+                String line = Files.readString(Path.of("/proc/" + parent + "/cmdline"), StandardCharsets.ISO_8859_1);
+                return line.split("\0", -1)[0].matches("(.*/)?(buildah.*|(docker|podman|dumb)-init|catatonit|tini)");
+            } catch (IOException e) {
+                return false; // 'docker exec' has no parent in the container
+            }
         }
     }
 

@@ -1,10 +1,12 @@
 package egoist.node.fleet.internal;
 
+import egoist.node.client.internal.ContainerNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -51,6 +53,26 @@ public record PackageLayout(Path root) {
     private boolean hasUnit() {
         return Stream.of("lib", "usr/lib", "etc")
                 .anyMatch(folder -> Files.exists(root.resolve(folder + "/systemd/system/" + SERVICE + ".service")));
+    }
+
+    /** The kinds of system, which differ in what ends a node in the background and what can start it again. */
+    enum Host {
+        /** A container of Egoist's own image. */
+        IMAGE,
+        CONTAINER,
+        WITHOUT_SERVICES,
+        WITH_SERVICES
+    }
+
+    /** Returns the kind of this Linux or macOS. A container that has booted systemd counts as a machine. */
+    Host host(Map<String, String> environment) {
+        if (environment.containsKey(ContainerNode.FOLDER)) {
+            return Host.IMAGE;
+        }
+        boolean container = Files.exists(root.resolve(".dockerenv"))
+                || Files.exists(root.resolve("run/.containerenv"))
+                || environment.containsKey("KUBERNETES_SERVICE_HOST");
+        return container && Files.notExists(root.resolve("run/systemd/system")) ? Host.CONTAINER : Host.WITH_SERVICES;
     }
 
     /** Returns the group through which the service reads its secrets, if it exists. */
