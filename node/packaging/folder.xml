@@ -69,6 +69,11 @@
   </fileSets>
   <files>
     <file>
+      <source>egoist.cmd</source>
+      <outputDirectory>/</outputDirectory>
+      <lineEnding>crlf</lineEnding><!-- cmd.exe misses labels otherwise -->
+    </file>
+    <file>
       <source>notices.txt</source>
       <outputDirectory>/</outputDirectory>
     </file>

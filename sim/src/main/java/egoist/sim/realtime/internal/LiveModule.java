@@ -52,6 +52,13 @@ public final class LiveModule {
             throw missing();
         }
         try {
+            Path lib = Path.of(home, "lib");
+            if (Files.isRegularFile(lib.resolve("egoist-live.jar"))) { // an installation, perhaps without a shell
+                return new URL[] {
+                    lib.resolve("egoist-node.jar").toUri().toURL(),
+                    lib.resolve("egoist-live.jar").toUri().toURL()
+                };
+            }
             Process launcher = new ProcessBuilder("sh", Path.of(home, "egoist").toString(), "--live-jars")
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
