@@ -25,6 +25,8 @@ import egoist.node.topic.Subscription;
 import egoist.node.topic.TopicMessage;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The overlays that versions 0.4, 0.5 and 0.8 to 0.13 founded keep working. Samples are named by their commits. */
+/** The overlays that versions 0.4, 0.5 and 0.8 to 0.14 founded keep working. Samples are named by their commits. */
 @Timeout(600)
 @Tag("slow")
 class StoredFleetTest {
@@ -127,7 +129,7 @@ class StoredFleetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"482cc6a0", "4d590983", "88cfc420", "ce2de9ff", "cac20ae3", "945932fb"})
+    @ValueSource(strings = {"482cc6a0", "4d590983", "88cfc420", "ce2de9ff", "cac20ae3", "945932fb", "fac81e06"})
     void theStoreOfTheServerKeepsItsRetainedMessage(String commit) throws Exception {
         StoredNode.copy(commit, folder);
         try (Node server = start("server", address)) {
@@ -161,6 +163,20 @@ class StoredFleetTest {
                     spare::status);
             assertTrue(spare.awaitReady(Await.DEADLINE));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"server", "sensor"})
+    void aStoredDeploymentStillApplies(String machine) throws Exception {
+        StoredNode.copy("fac81e06", folder);
+        String[] show = {"config", "show", "--config=" + folder.resolve(machine + "/node.yaml")};
+        StringWriter shown = new StringWriter();
+        assertEquals(
+                0,
+                TestCommands.commandLine(Map.of(), InputStream.nullInputStream(), show)
+                        .setOut(new PrintWriter(shown))
+                        .execute(show));
+        assertTrue(shown.toString().contains("bounded-best-response"), shown::toString);
     }
 
     private X509CRL list() throws Exception {

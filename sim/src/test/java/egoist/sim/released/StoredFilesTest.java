@@ -108,7 +108,12 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"c128a94, egoist-data/journal", "1feff4f7, egoist-data/journal", "945932fb, node.journal"})
+    @CsvSource({
+        "c128a94, egoist-data/journal",
+        "1feff4f7, egoist-data/journal",
+        "945932fb, node.journal",
+        "fac81e06, node.journal"
+    })
     void theJournalOfAFounderReplays(String commit, String file) {
         Path journal = Path.of("../node").resolve(SAMPLES).resolve(commit + "/node/server/" + file);
         assertTrue(egoist("replay", journal.toString()).contains("identical"));
@@ -167,12 +172,21 @@ class StoredFilesTest {
         "ce2de9ff/results-asked, k-closest",
         "cac20ae3/results-plain, k-closest",
         "945932fb/results-plain, k-closest",
-        "945932fb/results-asked, balanced-best-response"
+        "945932fb/results-asked, balanced-best-response",
+        "fac81e06/results-asked, k-random"
     })
     void resultsWithTypedNotesAreComparedReportedAndPlotted(String sample, String policy) throws IOException {
         String stored = SAMPLES.resolve(sample).toString();
         assertTrue(egoist("compare", stored, "--against", policy).contains("best-response"));
         resultsWithRecordsOrFromHostsAreReportedAndPlotted(sample, policy);
+    }
+
+    @Test
+    void measurementsThatStateNoPolicyStillGetTheirAdvice() {
+        String study = SAMPLES.resolve("fac81e06/asked.yaml").toString();
+        String answer = egoist("run", study, "--out", folder.resolve("results").toString());
+        assertTrue(answer.contains("28.4 % shorter"), answer);
+        assertTrue(answer.endsWith("egoist node deploy --policy balanced-best-response --k 4\n"), answer);
     }
 
     /** Returns the mean cost in milliseconds by policy and k. */
