@@ -141,6 +141,10 @@ public final class ScenarioReader {
     }
 
     private Checked<Sweep> readSweep(Path file, Source source, List<GivenSetting> given) {
+        return MessageDefaults.fit(reader, source, given, fitted -> readPoints(file, source, fitted));
+    }
+
+    private Checked<Sweep> readPoints(Path file, Source source, List<GivenSetting> given) {
         List<GivenSetting> over = QuestionBlock.withoutStaleDirection(reader, source, given);
         Checked<Scenario> base = base(file, source, over);
         Scenario scenario = base.value();
