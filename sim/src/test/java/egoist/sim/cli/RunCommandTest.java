@@ -154,11 +154,11 @@ class RunCommandTest {
     }
 
     @Test
-    void longListsBeginWithEightEntriesAndLoseNone() {
+    void longListsBeginWithAFewEntriesAndLoseNone() {
         String home = System.setProperty("egoist.home", "..");
         try {
-            assertBeginsWithEight("policies", "balanced-best-response");
-            assertBeginsWithEight("scenarios", "scenarios/quickstart.yaml");
+            assertBeginsWith(8, "policies", "balanced-best-response");
+            assertBeginsWith(5, "scenarios", "scenarios/quickstart.yaml");
         } finally {
             if (home == null) {
                 System.clearProperty("egoist.home");
@@ -168,11 +168,11 @@ class RunCommandTest {
         }
     }
 
-    private static void assertBeginsWithEight(String kind, String first) {
+    private static void assertBeginsWith(int count, String kind, String first) {
         List<String> table = egoist("list", kind).out().lines().toList();
         assertEquals("start with these", table.get(0));
         assertTrue(table.get(1).startsWith("  " + first + " "), table.get(1));
-        assertEquals(List.of("", "further " + kind), table.subList(9, 11));
+        assertEquals(List.of("", "further " + kind), table.subList(count + 1, count + 3));
         String csv = egoist("list", kind, "--format", "csv").out();
         assertFalse(csv.contains("start with these"), csv);
         assertEquals(
