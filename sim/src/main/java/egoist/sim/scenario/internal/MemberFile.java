@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the members of a real overlay run. Their file {@code NAME.members.csv} lies beside the delays {@code NAME.csv},
@@ -34,15 +36,18 @@ public record MemberFile(Path file, List<Policy> policies, HiddenMembers reach) 
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
-        try (Table table = Table.ofUnevenLines(DataFile.of(file))) {
-            Table.Row header = table.next();
-            if (header == null || header.column("policy") < 0 || header.column("k") < 0) {
+        try (Table table = new Table(DataFile.of(file))) {
+            Table.Row header = header(table, "policy", "k");
+            if (header == null) {
                 return Optional.empty();
             }
             List<Policy> policies = new ArrayList<>();
             int hidden = 0;
             int open = 0;
             for (Table.Row row = table.next(); row != null; row = table.next()) {
+                if (row.isRemark(0)) {
+                    continue;
+                }
                 String flag = cell(header, row, "hidden").toLowerCase(Locale.ROOT);
                 if (Set.of("true", "yes", "1").contains(flag)) {
                     hidden++;
@@ -57,6 +62,16 @@ public record MemberFile(Path file, List<Policy> policies, HiddenMembers reach) 
             }
             return Optional.of(new MemberFile(file, policies, new HiddenMembers(hidden, open)));
         }
+    }
+
+    /** Skips to the first row that has all these headings; null if none has. */
+    static Table.@Nullable Row header(Table table, String... headings) {
+        for (Table.Row row = table.next(); row != null; row = table.next()) {
+            if (Stream.of(headings).map(row::column).allMatch(column -> column >= 0)) {
+                return row;
+            }
+        }
+        return null;
     }
 
     private static String cell(Table.Row header, Table.Row row, String column) {

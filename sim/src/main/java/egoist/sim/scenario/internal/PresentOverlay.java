@@ -34,6 +34,8 @@ public record PresentOverlay(Path linkFile, int size, Set<Link> links, Optional<
 
     public static final String BOTH_WAYS = "both-ways";
 
+    private static final String ANNOUNCED = "announced_delay_ms";
+
     /** The two ends announce a new link at different times, so a few two-way links can lack their reverse. */
     private static final double MIN_MUTUAL_SHARE = 0.9;
 
@@ -94,16 +96,16 @@ public record PresentOverlay(Path linkFile, int size, Set<Link> links, Optional<
     /** Returns the one-way delays in microseconds that {@code egoist node measurements} writes beside the links. */
     public Map<Link, Integer> announcedMicros() {
         Map<Link, Integer> announced = new HashMap<>();
-        try (Table table = Table.ofUnevenLines(DataFile.of(linkFile))) {
-            Table.Row header = table.next();
-            int delay = header == null ? -1 : header.column("announced_delay_ms");
-            if (header == null || delay < 0 || header.column("from") < 0 || header.column("to") < 0) {
+        try (Table table = new Table(DataFile.of(linkFile))) {
+            Table.Row header = MemberFile.header(table, "from", "to", ANNOUNCED);
+            if (header == null) {
                 return announced;
             }
+            int delay = header.column(ANNOUNCED);
             for (Table.Row row = table.next(); row != null; row = table.next()) {
-                if (row.number(delay) >= 0) {
+                if (row.amount(delay).number() >= 0) {
                     announced.put(new Link(row.text(header.column("from")), row.text(header.column("to"))), (int)
-                            Math.rint(1000 * row.number(delay)));
+                            Math.rint(1000 * row.amount(delay).number()));
                 }
             }
         }
