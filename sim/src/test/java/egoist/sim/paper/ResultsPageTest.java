@@ -64,10 +64,13 @@ class ResultsPageTest {
         }
     }
 
+    /** Returns the pages, and the scripts in which pages with many commands keep them. */
     private static Map<Path, ResultsPage> pages() throws IOException {
         Map<Path, ResultsPage> pages = new TreeMap<>();
-        for (Path file : files(FINDINGS, ".md")) {
-            pages.put(file, new ResultsPage(Files.readString(file)));
+        for (String suffix : List.of(".md", ".sh")) {
+            for (Path file : files(FINDINGS, suffix)) {
+                pages.put(file, new ResultsPage(Files.readString(file)));
+            }
         }
         return pages;
     }
