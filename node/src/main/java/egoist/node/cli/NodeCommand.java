@@ -96,11 +96,11 @@ public final class NodeCommand implements Runnable {
 
     private static final String OVERVIEW = """
         Set up an overlay:
-          dev           Run a trial overlay on this machine.
+          dev           Run a trial overlay on this machine; crash and revive nodes.
           invite        Found an overlay, or print a token for another machine.
           join          Join an overlay with a token.
           remove        End a member's access everywhere.
-          deploy        Change the policy and k of all members.
+          deploy        Change all members' policy and k; see 'egoist sim what-if'.
           ca            Create an authority and certificates by hand.
 
         Run this machine's node:

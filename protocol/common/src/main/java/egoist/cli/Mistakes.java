@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,21 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 @Internal
 public final class Mistakes implements IParameterExceptionHandler {
+    /** The commands that users look for under another program or name. */
+    private static final Map<String, String> GUESSES = Map.ofEntries(
+            Map.entry("egoist node what-if", "egoist sim what-if"),
+            Map.entry("egoist node record", "egoist sim record"),
+            Map.entry("egoist node crash", "egoist node dev crash"),
+            Map.entry("egoist node revive", "egoist node dev revive"),
+            Map.entry("egoist node dev deploy", "egoist node deploy"),
+            Map.entry("egoist node dev kill", "egoist node dev crash"),
+            Map.entry("egoist node dev stop", "egoist node dev crash"),
+            Map.entry("egoist node dev start", "egoist node dev revive"),
+            Map.entry("egoist node dev restart", "egoist node dev revive"),
+            Map.entry("egoist sim deploy", "egoist node deploy"),
+            Map.entry("egoist sim dev", "egoist node dev"),
+            Map.entry("egoist sim measurements", "egoist node measurements"));
+
     private final @Nullable Supplier<Format> format;
 
     public Mistakes() {
@@ -74,7 +90,10 @@ public final class Mistakes implements IParameterExceptionHandler {
     private Optional<String> suggestion(ParameterException error, List<String> arguments) {
         if (error instanceof UnmatchedArgumentException unmatched) {
             String word = unmatched.getUnmatched().get(0);
-            return word.startsWith("-") ? option(word, options(error), arguments) : near(word, commands(error));
+            String guess = error.getCommandLine().getCommandSpec().qualifiedName() + " " + word;
+            return word.startsWith("-")
+                    ? option(word, options(error), arguments)
+                    : Optional.ofNullable(GUESSES.get(guess)).or(() -> near(word, commands(error)));
         }
         return error.getValue() == null ? Optional.empty() : near(error.getValue(), allowed(error));
     }

@@ -27,13 +27,28 @@ public record Format(String noun, String title, Shape.Block root, String startin
         return SchemaWriter.schema(this);
     }
 
-    /** Returns the dotted key that a word most likely stands for, such as {@code network.loss} for {@code loss}. */
+    /**
+     * Returns the dotted key that a word most likely stands for, such as {@code network.loss} for {@code loss}. It is
+     * never that of a block, which takes no value.
+     */
     public Optional<String> keyFor(String word) {
         String name = word.substring(word.lastIndexOf('.') + 1);
         return keysFor(name).stream()
                 .filter(key -> name.equals(word) || key.toString().equals(word))
+                .filter(key -> !isBlock(root, key.parts()))
                 .min(Comparator.comparingInt(key -> key.parts().size()))
                 .map(KeyPath::toString);
+    }
+
+    private static boolean isBlock(Shape shape, List<?> path) {
+        if (shape instanceof Shape.Named named) {
+            return path.isEmpty() || isBlock(named.item(), path.subList(1, path.size()));
+        }
+        return shape instanceof Shape.Block block
+                && (path.isEmpty()
+                        || block.key(path.get(0))
+                                .filter(key -> isBlock(key.shape(), path.subList(1, path.size())))
+                                .isPresent());
     }
 
     /** Returns the keys that have a name, and then those for which it is a synonym. */
