@@ -11,6 +11,7 @@ import egoist.node.wire.DeploymentState;
 import java.util.Comparator;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -28,16 +29,15 @@ final class DeploymentPage {
         String metric = view.status().metric();
         document.put("metric", metric).put("unit", Units.of(metric));
         OverlayPicture overlay = new LastPicture(view).now();
-        // A member that has announced a restart stays in the list for a while, although it may be off.
-        int[] present = IntStream.range(0, overlay.vertices().size())
-                .filter(at -> isRunning(overlay.vertices().get(at)))
-                .toArray();
-        if (LinkSettingsDocuments.withOtherMetric(view).isEmpty()) {
-            cost(document, overlay, present);
-        }
+        int[] present = present(overlay);
+        cost(document, view, overlay);
         Map<String, Member> running = view.members().stream()
                 .filter(member -> IntStream.of(present).anyMatch(at -> at == overlay.position(member.id())))
                 .collect(Collectors.toMap(Member::id, member -> member, (one, other) -> one));
+        Set<String> left = view.members().stream()
+                .filter(member -> member.state() == Member.State.LEFT || isDraining(overlay, member))
+                .map(Member::id)
+                .collect(Collectors.toSet());
         ArrayNode members = document.putArray("members");
         rollout.members().stream()
                 .filter(one -> !CourierNames.includes(one.name()))
@@ -48,11 +48,24 @@ final class DeploymentPage {
                             .put("id", one.id())
                             .put("name", one.name())
                             .put("alive", member != null)
-                            .put("hidden", member != null && member.hidden());
+                            .put("hidden", member != null && member.hidden())
+                            .put("left", left.contains(one.id()));
                     state(item, one.state());
                     LinkSettingsDocuments.member(item, one.links());
                 });
         return document;
+    }
+
+    /** A member that has announced a restart stays in the list for a while, although it may be off. */
+    private static int[] present(OverlayPicture overlay) {
+        return IntStream.range(0, overlay.vertices().size())
+                .filter(at -> isRunning(overlay.vertices().get(at)))
+                .toArray();
+    }
+
+    private static boolean isDraining(OverlayPicture overlay, Member member) {
+        int at = overlay.position(member.id());
+        return at >= 0 && overlay.vertices().get(at).draining();
     }
 
     private static boolean isRunning(OverlayPicture.Vertex member) {
@@ -75,7 +88,11 @@ final class DeploymentPage {
     }
 
     /** Adds the mean cost of the paths between all running members, and the number of pairs without a path. */
-    private static void cost(ObjectNode document, OverlayPicture overlay, int[] members) {
+    static void cost(ObjectNode document, NodeView view, OverlayPicture overlay) {
+        if (!LinkSettingsDocuments.withOtherMetric(view).isEmpty()) {
+            return;
+        }
+        int[] members = present(overlay);
         LongSummaryStatistics costs = new LongSummaryStatistics();
         for (int from : members) {
             OverlayPicture.Path[] paths = overlay.paths(from);

@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -316,6 +317,7 @@ final class Documents {
         ArrayNode nodes = document.putArray("nodes");
         ArrayNode links = document.putArray("links");
         ReachDocuments reach = new ReachDocuments(view.members());
+        Map<String, LinkSettings> stated = view.linkSettings();
         for (int i = 0; i < snapshot.vertices().size(); i++) {
             Vertex vertex = snapshot.vertices().get(i);
             ObjectNode node = nodes.addObject()
@@ -331,6 +333,7 @@ final class Documents {
                 node.put("draining", true);
             }
             reach.member(node, vertex.id());
+            Optional.ofNullable(stated.get(vertex.id())).ifPresent(its -> node.put("bothWays", its.bothWays()));
             for (Arc arc : snapshot.links(i)) {
                 ObjectNode link = links.addObject()
                         .put("from", vertex.id())

@@ -86,6 +86,7 @@ final class Router {
             TopicRoutes topics,
             TopicDocuments messages,
             NodeMetrics metrics,
+            CostHistory costs,
             About about,
             Token token,
             HostNames hosts) {
@@ -101,6 +102,8 @@ final class Router {
         pages.put("/map.js", query -> MapPage.reply("map.js"));
         pages.put("/map-layout.js", query -> MapPage.reply("map-layout.js"));
         pages.put("/map-traffic.js", query -> MapPage.reply("map-traffic.js"));
+        pages.put("/map-chart.js", query -> MapPage.reply("map-chart.js"));
+        pages.put("/map-history.json", query -> Reply.json(costs.document(System.currentTimeMillis())));
         pages.put("/map.css", query -> MapPage.reply("map.css"));
         pages.put(
                 "/proxy.pac", query -> ProxyAutoConfig.reply(view.streamRules().socks(), view.members()));

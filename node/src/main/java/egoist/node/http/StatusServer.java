@@ -48,6 +48,7 @@ public final class StatusServer implements AutoCloseable {
     private final TopicDocuments messages;
     private final NodeMetrics metrics;
     private final LastPicture overlay;
+    private final CostHistory costs;
     private final PathHistory paths = new PathHistory();
     private volatile boolean outdated;
 
@@ -55,6 +56,7 @@ public final class StatusServer implements AutoCloseable {
             HttpServer server, NodeView view, About about, Token token, HostNames hosts, TopicRoutes.Limits limits) {
         Feed feed = new Feed(FEED_CAPACITY);
         this.overlay = new LastPicture(view);
+        this.costs = new CostHistory(view);
         OverlayWatch watch = new OverlayWatch(view, feed);
         this.server = server;
         this.metrics = new NodeMetrics(view, overlay, about, paths);
@@ -73,6 +75,7 @@ public final class StatusServer implements AutoCloseable {
                 topics,
                 messages,
                 metrics,
+                costs,
                 about,
                 token,
                 hosts);
@@ -146,6 +149,11 @@ public final class StatusServer implements AutoCloseable {
         messages.showSpread(hops);
     }
 
+    /** Drops the samples of the map's chart, unless it shows a deployment or a crash. */
+    public void restartChart() {
+        costs.clearUnlessMarked();
+    }
+
     private void look(OverlayWatch watch) {
         try {
             workers.expire();
@@ -155,6 +163,7 @@ public final class StatusServer implements AutoCloseable {
             watch.look(now);
             paths.look(now, nowMillis);
             metrics.look(nowMillis);
+            costs.look(now, nowMillis);
             outdated = false;
         } catch (RuntimeException | Error e) { // an uncaught exception would cancel the periodic updates
             outdated = true;

@@ -1,5 +1,6 @@
 package egoist.node.view;
 
+import egoist.node.internal.LinkSettings;
 import egoist.protocol.annotation.Internal;
 import java.time.Instant;
 import java.util.HashMap;
@@ -24,11 +25,13 @@ public final class OverlayWatch implements NodeListener {
     private final Feed feed;
     private Map<String, Set<String>> wirings = new HashMap<>();
     private volatile Map<String, String> names = Map.of();
+    private Map<String, LinkSettings> policies;
     private @Nullable OverlayPicture last;
 
     public OverlayWatch(NodeView view, Feed feed) {
         this.view = view;
         this.feed = feed;
+        this.policies = Map.copyOf(view.linkSettings());
         view.listen(this);
     }
 
@@ -49,11 +52,9 @@ public final class OverlayWatch implements NodeListener {
         return names.getOrDefault(peer, ID.matcher(peer).matches() ? OverlayPicture.brief(peer) : peer);
     }
 
-    /**
-     * Adds the wiring changes since the previous snapshot to the feed. Returns immediately if the snapshot is the
-     * same.
-     */
+    /** Adds the changes of policies and links since the previous call to the feed. */
     public void look(OverlayPicture snapshot) {
+        comparePolicies();
         if (snapshot == last) {
             return;
         }
@@ -75,6 +76,18 @@ public final class OverlayWatch implements NodeListener {
         }
         wirings = now;
         last = snapshot;
+    }
+
+    private void comparePolicies() {
+        Map<String, LinkSettings> now = Map.copyOf(view.linkSettings());
+        now.forEach((id, links) -> {
+            LinkSettings before = policies.getOrDefault(id, links);
+            if (!before.policy().equals(links.policy()) || before.degree() != links.degree()) {
+                String text = name(id) + " now runs " + links.policy().yaml() + ", k " + links.degree();
+                feed.add(Instant.now(), "policy", id, name(id), text);
+            }
+        });
+        policies = now;
     }
 
     private void compare(Map<String, Set<String>> now) {

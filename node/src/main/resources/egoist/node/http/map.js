@@ -7,6 +7,7 @@
   const COSTS_UP_TO = 14;
   const SPREAD_MS = 3000;
   const RATE_MS = 4000;
+  const CHART_MS = 2000;
   const element = id => document.getElementById(id);
 
   let graph = { nodes: [], links: [], unit: "us" };
@@ -51,6 +52,20 @@
     return node ? node.name : id.slice(0, 8);
   }
 
+  /** Merges the two directions of each two-way link. It then starts at the given node, if that is one of its ends. */
+  function merged(links, first) {
+    const twoWay = new Set(graph.nodes.filter(node => node.bothWays).map(node => node.id));
+    const byEnds = new Map(links.map(link => [link.from + " " + link.to, link]));
+    return links.flatMap(link => {
+      const back = byEnds.get(link.to + " " + link.from);
+      if (!back || back.dropped !== link.dropped || !(twoWay.has(link.from) || twoWay.has(link.to))) return [link];
+      const leads = link.from === first || (link.to !== first && link.from < link.to);
+      return leads ? [{ ...link, back, donated: link.donated || back.donated }] : [];
+    });
+  }
+
+  const selfId = () => graph.nodes.find(node => node.self)?.id;
+
   /* --- drawing --- */
 
   function markers(svg) {
@@ -81,8 +96,8 @@
     const change = changes.get(link.from + " " + link.to);
     if (link.dropped) return "dropped";
     if (change && change.kind === "fresh" && change.until > Date.now()) return "fresh";
-    if (picked && (link.from === picked || link.to === picked)) return link.from === self ? "own" : "picked";
-    return link.from === self ? "own" : "";
+    if (link.from === self || (link.back && link.to === self)) return "own";
+    return picked && (link.from === picked || link.to === picked) ? "picked" : "";
   }
 
   function drawnLinks() {
@@ -95,7 +110,7 @@
         dropped.push({ from, to, dropped: true });
       }
     }
-    return [...graph.links, ...dropped];
+    return merged([...graph.links, ...dropped], picked ?? selfId());
   }
 
   function draw() {
@@ -104,7 +119,7 @@
     const fitted = Layout.fit(places, width, height, width < 500 || graph.nodes.length > 40 ? 32 : 46);
     const crowded = graph.nodes.length > 40 || (graph.nodes.length > 12 && width < 500);
     const radius = graph.nodes.length > 120 ? 4 : crowded ? 6 : 10;
-    const self = (graph.nodes.find(node => node.self) || {}).id;
+    const self = selfId();
     const focused = document.activeElement && document.activeElement.dataset ? document.activeElement.dataset.id : null;
     svg.setAttribute("viewBox", `0 0 ${width} ${height}`);
     svg.replaceChildren();
@@ -117,7 +132,7 @@
       const kind = kindOf(link, self);
       const dim = picked && link.from !== picked && link.to !== picked && kind !== "fresh" && kind !== "dropped";
       const line = curve(from, to, radius);
-      shape("path", { d: line.d, class: `link ${kind} ${dim ? "dim" : ""}`, "marker-end": `url(#arrow${kind})` }, lines);
+      shape("path", { d: line.d, class: `link ${kind} ${dim ? "dim" : ""}`, "marker-end": link.back ? "none" : `url(#arrow${kind})` }, lines);
       const labelled = picked ? link.from === picked : graph.nodes.length <= COSTS_UP_TO && link.from === self;
       if (labelled && !link.dropped && !legs.has(link.from + " " + link.to)) {
         shape("text", { x: line.label.x, y: line.label.y + 4, class: "cost" }, labels).textContent = cost(link.cost);
@@ -134,7 +149,7 @@
     for (const node of graph.nodes) drawNode(node, fitted.get(node.id), radius, dots, width, height);
     element("empty").textContent = "No links are known yet.";
     element("empty").hidden = graph.links.length > 0;
-    svg.setAttribute("aria-label", `Overlay of ${graph.nodes.length} nodes and ${graph.links.length} links`);
+    svg.setAttribute("aria-label", `Overlay of ${graph.nodes.length} nodes and ${merged(graph.links).length} links`);
     if (focused) {
       const again = [...dots.children].find(dot => dot.dataset.id === focused);
       if (again) again.focus();
@@ -260,10 +275,10 @@
 
   /* --- text beside the map --- */
 
-  function linkTable(links, other) {
+  function linkTable(heading, links, other) {
     const table = make("table");
     const head = make("tr");
-    head.append(make("th", other === "to" ? "links to" : "linked from"), make("th", costHeading(), "number"));
+    head.append(make("th", heading), make("th", costHeading(), "number"));
     table.append(head);
     for (const link of links) {
       const row = make("tr");
@@ -285,9 +300,16 @@
     if (node.rttMicros !== undefined) box.append(make("p", "round trip from here " + Traffic.roundTrip(node.rttMicros)));
     const ways = node.self ? streams.ways : streams.ways.filter(way => way.to.id === node.id);
     for (const way of ways) box.append(make("p", (node.self ? "to " + way.to.name + ", " : "") + wayText(way), "way"));
-    const out = graph.links.filter(link => link.from === node.id), into = graph.links.filter(link => link.to === node.id);
-    if (out.length) box.append(linkTable(out, "to"));
-    if (into.length) box.append(linkTable(into, "from"));
+    const { partners, out, into } = linksOf(node.id);
+    if (partners.length) box.append(linkTable("partners", partners, "to"));
+    if (out.length) box.append(linkTable("links to", out, "to"));
+    if (into.length) box.append(linkTable("linked from", into, "from"));
+  }
+
+  function linksOf(id) {
+    const links = merged(graph.links, id);
+    return { partners: links.filter(link => link.back && link.from === id), out: links.filter(link => !link.back && link.from === id),
+      into: links.filter(link => link.to === id) };
   }
 
   function table() {
@@ -295,9 +317,11 @@
     body.replaceChildren();
     element("costHeading").textContent = costHeading();
     element("unit").hidden = graph.unit !== "us";
-    for (const link of graph.links) {
+    for (const link of merged(graph.links, selfId())) {
       const row = make("tr");
-      row.append(make("td", name(link.from)), make("td", name(link.to)), make("td", cost(link.cost), "number"));
+      // Under other metrics than delay, the two directions have costs of their own.
+      const costs = cost(link.cost) + (link.back && graph.unit !== "us" ? " / " + cost(link.back.cost) : "");
+      row.append(make("td", name(link.from)), make("td", name(link.to)), make("td", link.back ? "both ways" : "one way"), make("td", costs, "number"));
       body.append(row);
     }
   }
@@ -307,7 +331,8 @@
     const rows = [
       ["members", status.members], ["unreachable", status.cost.unreachable],
       [`mean ${costHeading()}, overlay`, cost(status.cost.meanPath)], [`mean ${costHeading()}, direct`, cost(status.cost.meanDirect)],
-      ["links out / in", status.outLinks + " / " + status.inLinks], ["streams", streams.streams.length + streams.flows.length],
+      status.bothWays ? ["partners", linksOf(status.id).partners.length] : ["links out / in", status.outLinks + " / " + status.inLinks],
+      ["streams", streams.streams.length + streams.flows.length],
       ["published / received", status.messages.published.toLocaleString("en") + " / " + status.messages.received.toLocaleString("en")],
     ];
     box.replaceChildren(...rows.map(([title, value]) => {
@@ -401,6 +426,12 @@
     }
   }
 
+  async function chart() {
+    const history = await ask("map-history.json").catch(() => null); // refresh reports a node that does not answer
+    if (history) CostChart.show(history);
+    setTimeout(chart, CHART_MS);
+  }
+
   /** Asks again soon, once however many events come in a row. */
   function soon() {
     if (pending === null) pending = setTimeout(refresh, 400);
@@ -433,4 +464,5 @@
   setInterval(refresh, 5000);
   setInterval(() => { if (changes.size) draw(); }, 2000);
   refresh();
+  chart();
 })();

@@ -9,10 +9,12 @@ import egoist.node.Endpoint;
 import egoist.node.http.internal.MessageHop;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.view.FakeNode;
+import egoist.node.view.Member;
 import egoist.node.view.NodeEvent;
 import egoist.protocol.PeerRecipe;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +46,7 @@ class MapPageTest {
                     browser.value("document.querySelectorAll('svg .node').length")
                             .asInt());
             assertEquals(
-                    28,
+                    27, // n2 uses links both ways, so those between it and n9 are one
                     browser.value("document.querySelectorAll('svg path.link').length")
                             .asInt());
             assertEquals(
@@ -123,7 +125,8 @@ class MapPageTest {
                             + "n2|via n4, 61 ms|udp 0.0 % out, 0.1 % in|download 88.0 Mbit/s\nudp 128 kbit/s"
                             + "|download (throughput)\ninteractive (default)\nudp (loss)",
                     rows(browser, "routes"));
-            assertTrue(rows(browser, "links").contains("n1|n2|20 ms"), "a link of 10 ms one way, as a round trip");
+            assertTrue(
+                    rows(browser, "links").contains("n1|n2|one way|20 ms"), "a link of 10 ms one way, as a round trip");
             assertNotEquals(light, background(browser));
 
             // The arrows of a burst of messages disappear at the next poll, which a slow test could miss.
@@ -174,6 +177,50 @@ class MapPageTest {
                             .allMatch(request -> request.startsWith(address) || request.startsWith("data:")),
                     () -> "asked elsewhere: " + browser.requests);
         }
+    }
+
+    @Test
+    void chartsTheCostAndShowsPartnersOnce() throws Exception {
+        Optional<Path> chromium = Browser.installed();
+        assumeTrue(chromium.isPresent(), "no Chromium on this machine");
+        FakeNode node = new FakeNode(4);
+        PeerRecipe twoWay = new PeerRecipe(2, "balanced-best-response", Map.of(), "delay", Map.of());
+        for (int i = 0; i < 4; i++) {
+            node.wire(i, List.of((i + 1) % 4, (i + 3) % 4), 9_000).run(i, twoWay);
+        }
+        About about = new About("1", List::of, twoWay.config());
+        try (StatusServer server = StatusServer.start(
+                        new Endpoint("127.0.0.1", 0), node, about, Token.keptIn(profile.resolve("token")));
+                Browser browser = Browser.start(chromium.get(), profile)) {
+            browser.open("http://127.0.0.1:" + server.port() + "/", 390, 844, "dark");
+            browser.await("document.documentElement.dataset.ready === 'true'");
+            assertEquals(
+                    4,
+                    browser.value("document.querySelectorAll('path.link').length")
+                            .asInt());
+            assertEquals(4, rows(browser, "links").split("both ways", -1).length - 1);
+            assertTrue(text(browser, "figures").contains("partners2"), text(browser, "figures"));
+            assertTrue(text(browser, "detail").endsWith("partnersround tripn118 msn320 ms"), text(browser, "detail"));
+
+            // Each member's paths cost 9, 10 and 18 ms.
+            browser.await("document.getElementById('chartNow').textContent === '12.3 ms'");
+            node.deploy(7, twoWay, 16_000);
+            browser.await("document.querySelector('#chart .mark.deployment') !== null");
+            assertEquals("12.3 ms, from 16.0 ms before the last deployment (−22.9 %)", text(browser, "chartNow"));
+            node.call(2, "<b>db");
+            node.state(2, Member.State.FAILED);
+            browser.await(
+                    "document.querySelector('#chart .mark.crash title')?.textContent.endsWith('<b>db stopped answering')");
+            assertTrue(
+                    browser.value("document.documentElement.scrollWidth <= 390").asBoolean());
+            browser.picture(PICTURES.resolve("chart.png"));
+            assertEquals(List.of(), browser.complaints);
+        }
+    }
+
+    private static String text(Browser browser, String id) throws Exception {
+        return browser.value("document.getElementById('" + id + "').textContent")
+                .asString();
     }
 
     private static String rows(Browser browser, String id) throws Exception {

@@ -1,9 +1,12 @@
 package egoist.node.view;
 
+import com.google.protobuf.ByteString;
 import egoist.node.Endpoint;
 import egoist.node.LinkRules;
+import egoist.node.internal.Deployment;
 import egoist.node.internal.LinkSettings;
 import egoist.node.internal.MqttStatus;
+import egoist.node.internal.Rollout;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.Topics;
@@ -18,12 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /** An in-memory {@link NodeView} of a small overlay whose links the test controls. Node 0 is the observing node. */
 public final class FakeNode implements NodeView {
@@ -45,6 +50,9 @@ public final class FakeNode implements NodeView {
     private volatile Carried carried = Carried.NOTHING;
     private final List<Measurements> measurements = new CopyOnWriteArrayList<>();
     private int polls;
+    private final Map<String, LinkSettings> stated = new ConcurrentHashMap<>();
+    private final Map<Integer, Member.State> states = new ConcurrentHashMap<>();
+    private volatile @Nullable Deployment deployment;
     private volatile TopicRules topicRules = TopicRules.NONE;
     private final FakeTopics topics = new FakeTopics();
     private final List<LostMember> lost = new CopyOnWriteArrayList<>();
@@ -56,15 +64,36 @@ public final class FakeNode implements NodeView {
         lost.add(new LostMember(id(number), name, "192.0.2.9:61223", since, LostMember.Cause.NO_TCP, text));
     }
 
-    /** Only n0 and n2 state their settings. */
+    /** Makes a member state other settings. */
+    public void run(int node, PeerRecipe recipe) {
+        stated.put(id(node), LinkSettings.of(recipe));
+    }
+
+    public void state(int node, Member.State state) {
+        states.put(node, state);
+    }
+
+    public void deploy(long number, PeerRecipe recipe, long costBefore) {
+        deployment =
+                new Deployment(number, LinkSettings.of(recipe), null, OptionalLong.of(costBefore), ByteString.EMPTY);
+    }
+
+    @Override
+    public Rollout rollout() {
+        return new Rollout(deployment, List.of());
+    }
+
+    /** At first, only n0 and n2 state their settings. */
     @Override
     public Map<String, LinkSettings> linkSettings() {
-        return Map.of(
+        Map<String, LinkSettings> all = new TreeMap<>(Map.of(
                 id(0),
                 LinkSettings.of(PeerRecipe.bestResponse(2)),
                 id(2),
                 LinkSettings.of(new PeerRecipe(
-                        6, "bounded-best-response", Map.of("redundancy", "0.02", "probes", "40"), "delay", Map.of())));
+                        6, "bounded-best-response", Map.of("redundancy", "0.02", "probes", "40"), "delay", Map.of()))));
+        all.putAll(stated);
+        return all;
     }
 
     @Override
@@ -334,7 +363,7 @@ public final class FakeNode implements NodeView {
                     id(i),
                     names.getOrDefault(i, "n" + i),
                     "127.0.0." + (i + 1) + ":61223",
-                    Member.State.ALIVE,
+                    states.getOrDefault(i, Member.State.ALIVE),
                     i == 0,
                     rtt / 2,
                     rtt,

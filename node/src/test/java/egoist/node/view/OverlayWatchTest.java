@@ -2,9 +2,32 @@ package egoist.node.view;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import egoist.protocol.PeerRecipe;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class OverlayWatchTest {
+    @Test
+    void aChangeOfPolicyOrDegreeIsOneEvent() {
+        FakeNode node = FakeNode.ring(5);
+        Feed feed = new Feed(10);
+        OverlayWatch watch = new OverlayWatch(node, feed);
+        LastPicture overlay = new LastPicture(node);
+        node.run(1, PeerRecipe.bestResponse(4)); // a member's first record changes nothing
+        watch.look(overlay.now());
+        node.run(1, PeerRecipe.bestResponse(6));
+        watch.look(overlay.now());
+        node.run(0, new PeerRecipe(2, "k-closest", Map.of(), "delay", Map.of()));
+        watch.look(overlay.now());
+        watch.look(overlay.now());
+        assertEquals(
+                List.of("policy: n1 now runs best-response, k 6", "policy: n0 now runs k-closest, k 2"),
+                feed.after(0, 9).stream()
+                        .map(event -> event.kind() + ": " + event.text())
+                        .toList());
+    }
+
     @Test
     void addressesOfUnknownClientsAreNotShortened() {
         FakeNode node = FakeNode.ring(3);

@@ -1,0 +1,140 @@
+package egoist.node.http;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import egoist.node.internal.CourierNames;
+import egoist.node.internal.Deployment;
+import egoist.node.view.Member;
+import egoist.node.view.NodeView;
+import egoist.node.view.OverlayPicture;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Records the mean path cost of {@code /v1/deployment} for the map's chart, with a mark for each deployment and crash.
+ *
+ * <p>A sample searches the paths of all pairs. So samples are rare while no map is open, and a large overlay then has none.
+ */
+final class CostHistory {
+    private static final int MAX_SAMPLES = 450;
+    private static final int MAX_MARKS = 200;
+    private static final int SMALL_OVERLAY = 50;
+    private static final long WATCHED_PERIOD_MILLIS = 2_000;
+    private static final long IDLE_PERIOD_MILLIS = 10_000;
+
+    /** A browser may run the timers of a hidden tab only once a minute. */
+    private static final long WATCH_MILLIS = 90_000;
+
+    private final NodeView view;
+
+    @GuardedBy("this")
+    private final Deque<ObjectNode> samples = new ArrayDeque<>();
+
+    @GuardedBy("this")
+    private final Deque<ObjectNode> marks = new ArrayDeque<>();
+
+    private volatile long askedMillis;
+
+    // Only the thread that calls look uses these.
+    private long sampledMillis;
+    private long deployed;
+    private Set<String> alive = Set.of();
+
+    CostHistory(NodeView view) {
+        this.view = view;
+        Deployment stored = view.rollout().latest();
+        this.deployed = stored == null ? 0 : stored.number();
+    }
+
+    /** Adds the marks since the previous call, and a sample if one is due. */
+    void look(OverlayPicture overlay, long nowMillis) {
+        if (nowMillis < sampledMillis) { // the clock was set back
+            clear();
+            sampledMillis = 0;
+        }
+        markDeployment(nowMillis);
+        markCrashes(nowMillis);
+        boolean watched = Math.abs(nowMillis - askedMillis) < WATCH_MILLIS;
+        long size = alive.size();
+        long period = watched ? Math.max(WATCHED_PERIOD_MILLIS, size * size / 10) : IDLE_PERIOD_MILLIS;
+        if (nowMillis - sampledMillis >= period && (watched || size <= SMALL_OVERLAY)) {
+            sampledMillis = nowMillis;
+            ObjectNode sample = at(nowMillis);
+            DeploymentPage.cost(sample, view, overlay);
+            addSample(sample);
+        }
+    }
+
+    private void markDeployment(long nowMillis) {
+        Deployment latest = view.rollout().latest();
+        if (latest != null && latest.number() != deployed) {
+            deployed = latest.number();
+            String text =
+                    latest.links().policy().yaml() + ", k " + latest.links().degree();
+            ObjectNode mark = at(nowMillis).put("kind", "deployment").put("text", text);
+            latest.costBefore().ifPresent(cost -> mark.put("costBefore", cost));
+            addMark(mark);
+        }
+    }
+
+    private void markCrashes(long nowMillis) {
+        List<Member> members = view.members();
+        for (Member member : members) {
+            if (member.state() == Member.State.FAILED
+                    && alive.contains(member.id())
+                    && !CourierNames.includes(member.name())) {
+                String name = member.name().isEmpty() ? OverlayPicture.brief(member.id()) : member.name();
+                addMark(at(nowMillis).put("kind", "crash").put("text", name));
+            }
+        }
+        alive = members.stream()
+                .filter(member -> member.state() == Member.State.ALIVE)
+                .map(Member::id)
+                .collect(Collectors.toSet());
+    }
+
+    private static ObjectNode at(long millis) {
+        return JsonNodeFactory.instance.objectNode().put("at", millis);
+    }
+
+    private synchronized void addSample(ObjectNode sample) {
+        samples.addLast(sample);
+        if (samples.size() > MAX_SAMPLES) {
+            samples.removeFirst();
+        }
+    }
+
+    private synchronized void addMark(ObjectNode mark) {
+        marks.addLast(mark);
+        if (marks.size() > MAX_MARKS) {
+            marks.removeFirst();
+        }
+    }
+
+    synchronized void clearUnlessMarked() {
+        if (marks.isEmpty()) {
+            samples.clear();
+        }
+    }
+
+    private synchronized void clear() {
+        samples.clear();
+        marks.clear();
+    }
+
+    /** Returns the samples and marks, oldest first, and makes samples frequent for a while. */
+    ObjectNode document(long nowMillis) {
+        askedMillis = nowMillis;
+        ObjectNode document =
+                Documents.document().put("unit", Units.of(view.status().metric()));
+        synchronized (this) {
+            document.putArray("samples").addAll(samples);
+            document.putArray("marks").addAll(marks);
+        }
+        return document;
+    }
+}

@@ -1,0 +1,85 @@
+package egoist.node.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import egoist.node.view.FakeNode;
+import egoist.node.view.LastPicture;
+import egoist.node.view.Member;
+import egoist.protocol.PeerRecipe;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+class CostHistoryTest {
+    private static final long START = 1_800_000_000_000L;
+
+    private FakeNode node = FakeNode.ring(6);
+    private CostHistory history = new CostHistory(node);
+    private long now = START;
+
+    private void pass(int seconds) {
+        LastPicture overlay = new LastPicture(node);
+        for (int i = 0; i < seconds; i++) {
+            now += 1000;
+            history.look(overlay.now(), now);
+        }
+    }
+
+    private JsonNode samples() {
+        return history.document(now).path("samples");
+    }
+
+    private List<String> marks() {
+        return history.document(now)
+                .path("marks")
+                .valueStream()
+                .map(mark ->
+                        mark.path("kind").asString() + " " + mark.path("text").asString())
+                .toList();
+    }
+
+    @Test
+    void samplesAreTheFiguresOfDeploy() {
+        for (List<Integer> links : List.of(List.of(3, 4), List.of(5), List.<Integer>of())) {
+            node.wire(2, links, 3_000);
+            pass(10);
+            JsonNode last = samples().path(samples().size() - 1);
+            JsonNode deployment = DeploymentPage.of(node);
+            assertEquals(deployment.required("meanCost"), last.path("meanCost"));
+            assertEquals(deployment.required("missingPaths"), last.path("missingPaths"));
+        }
+    }
+
+    @Test
+    void marksNewDeploymentsAndCrashesOnce() {
+        node.deploy(1, PeerRecipe.bestResponse(2), 5);
+        history = new CostHistory(node); // a restart with a stored deployment
+        pass(2);
+        node.deploy(2, PeerRecipe.bestResponse(4), 5);
+        node.state(3, Member.State.FAILED);
+        node.state(4, Member.State.LEFT);
+        pass(5);
+        history.clearUnlessMarked();
+        assertEquals(List.of("deployment best-response, k 4", "crash n3"), marks());
+        assertEquals(1, samples().size());
+    }
+
+    @Test
+    void aLargeOverlayIsSampledOnlyWhileAMapIsOpen() {
+        node = FakeNode.ring(60);
+        history = new CostHistory(node);
+        pass(30);
+        assertEquals(0, samples().size());
+        pass(10);
+        assertEquals(5, samples().size());
+    }
+
+    @Test
+    void theHistoryIsBoundedAndStaysInOrder() {
+        pass(6000);
+        assertEquals(450, samples().size());
+        now = START;
+        pass(1);
+        assertEquals(1, samples().size());
+    }
+}
