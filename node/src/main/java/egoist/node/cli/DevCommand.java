@@ -19,6 +19,7 @@ import egoist.node.demo.internal.DevStreams;
 import egoist.node.demo.internal.RecipeSettings;
 import egoist.node.demo.internal.TrialFolder;
 import egoist.node.demo.internal.TrialNodes;
+import egoist.node.demo.internal.WarmUp;
 import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.http.About;
 import egoist.node.http.StatusServer;
@@ -70,6 +71,9 @@ import picocli.CommandLine.Spec;
 public final class DevCommand implements Callable<Integer> {
     private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(30);
     private static final Path HERE = Path.of(".");
+
+    /** Up to this number, nodes can ping and announce often. The work grows with its square. */
+    private static final int FEW_NODES = 16;
 
     /** The default k of an overlay so small that the usual one would link every node to all others. */
     private static final int SMALL_DEGREE = 2;
@@ -206,12 +210,16 @@ public final class DevCommand implements Callable<Integer> {
             out.println("  files     " + folder.path());
             String apiOption = api.port() == NodeFormat.API_PORT && !hasRealNode() ? "" : " --api " + address;
             suggest(out, apiOption, trialOption, " --token-file " + ConfigSource.word(token));
+            WarmUp warmUp = trial.warmUp();
             for (long second = 0; (seconds <= 0 || second < seconds) && !ended.await(1, TimeUnit.SECONDS); second++) {
                 trial.poll(out, revived -> {
                     streams.attach(revived);
                     messages.attach(revived);
                 });
                 messages.expect(trial.running());
+                if (warmUp.ends(trial.running(), out)) {
+                    api.restartChart();
+                }
             }
         }
     }
@@ -263,7 +271,14 @@ public final class DevCommand implements Callable<Integer> {
             PeerRecipe recipe = new PeerRecipe(
                             degree(), given.policy(), given.policyParameters(), given.metric(), Map.of(), given.own())
                     .with("epoch", epoch)
-                    .with("ping", "5s")
+                    .with("ping", nodes <= FEW_NODES ? "2s" : "5s")
+                    .with("ping-timeout", nodes <= FEW_NODES ? "2s" : "3s")
+                    .with("refresh", nodes <= FEW_NODES ? "4s" : "60s")
+                    // The emulated network is constant and loses nothing, so a late reply only shows a busy machine.
+                    // A faster ping still replaces a cost at once.
+                    .with("smoothing", "0.002")
+                    .with("link-ping", "0s")
+                    .with("path-probe", "0s")
                     .with("boot-delay", "2s")
                     .with("repair", "immediate");
             recipe.config();

@@ -27,6 +27,9 @@ public final class DevMessages implements AutoCloseable {
     public static final String TOPIC = "news";
     private static final long PERIOD_SECONDS = 5;
 
+    /** Larger trees change often, and would push the suggested commands off the screen. The map shows them. */
+    private static final int MAX_PRINTED_HOPS = 6;
+
     private volatile Node source;
     private volatile List<Node> running;
     private final Map<String, String> names = new ConcurrentHashMap<>();
@@ -124,7 +127,7 @@ public final class DevMessages implements AutoCloseable {
         map.accept(List.copyOf(hops));
         Set<List<String>> tree =
                 hops.stream().map(hop -> List.of(hop.from(), hop.to())).collect(Collectors.toSet());
-        if (tree.equals(previousTree) && !tree.equals(printedTree)) {
+        if (hops.size() <= MAX_PRINTED_HOPS && tree.equals(previousTree) && !tree.equals(printedTree)) {
             printedTree = tree;
             StringBuilder text = new StringBuilder("a message from " + sourceName() + " spreads:");
             appendChildren(text, source.id().toString(), "  ");

@@ -71,18 +71,18 @@ public final class TrialNodes implements AutoCloseable {
 
     /** Starts one more node. */
     public void add() throws IOException, GeneralSecurityException {
-        start(members.isEmpty() ? first : issue("n" + (members.size() + 1)), 0);
+        start(settings(members.isEmpty() ? first : issue("n" + (members.size() + 1)), 0));
     }
 
-    private Node start(Identity identity, int port) throws IOException {
-        NodeSettings settings = settings(identity, port)
-                .withBootstraps(List.of(bootstrap.endpoint()))
-                .withUnderlay(delays);
+    private Node start(NodeSettings own) throws IOException {
+        NodeSettings settings =
+                own.withBootstraps(List.of(bootstrap.endpoint())).withUnderlay(delays);
         DataDirectory data = DataDirectory.open(settings.dataDirectory());
         try {
             Node node = Node.startOn(data, settings, event -> {}, StreamRules.NONE, List.of());
             delays.meet(node.endpoint());
-            members.put(identity.name(), new Member(node, data, new RunningPolicy(node, config, LOG)));
+            members.put(
+                    own.credentials().identity().name(), new Member(node, data, new RunningPolicy(node, config, LOG)));
             return node;
         } catch (IOException | RuntimeException e) {
             data.close();
@@ -126,9 +126,9 @@ public final class TrialNodes implements AutoCloseable {
         }
         if (crashed) {
             // The emulated delays belong to the address, so the node needs its earlier port.
-            revived.accept(start(
-                    member.node.settings().credentials().identity(),
-                    member.node.endpoint().port()));
+            Identity identity = member.node.settings().credentials().identity();
+            revived.accept(
+                    start(settings(identity, member.node.endpoint().port()).withPeer(member.node.recipe())));
         } else {
             member.node.crash();
             member.data.close();
@@ -136,6 +136,10 @@ public final class TrialNodes implements AutoCloseable {
         }
         out.println(name + (crashed ? " runs again" : " has crashed"));
         Files.deleteIfExists(folder.request(name, crashed));
+    }
+
+    public WarmUp warmUp() {
+        return new WarmUp(delays);
     }
 
     /** Makes all nodes announce their departure. */

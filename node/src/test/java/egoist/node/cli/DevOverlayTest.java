@@ -1,0 +1,123 @@
+package egoist.node.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.Await;
+import egoist.node.ClassPath;
+import egoist.node.client.internal.NodeExitCodes;
+import egoist.node.demo.internal.TrialFolder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes a trial overlay with the commands of a second terminal. */
+@Tag("slow")
+class DevOverlayTest {
+    @TempDir
+    private Path here;
+
+    @TempDir
+    private Path logs;
+
+    @Test
+    void deploymentsReachAllNodesAlsoAfterACrash() throws Exception {
+        Path log = logs.resolve("dev.log");
+        Process dev = process("dev", "--nodes=4", "--policy=k-random", "--api-port=0", "--for=900")
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            Await.until("the start", () -> Files.readString(log).contains("Ctrl-C") || !dev.isAlive(), () -> log);
+            assertTrue(dev.isAlive(), Files.readString(log));
+            TrialFolder trial = TrialFolder.runningFrom(here).get(0);
+            String option = "--trial=" + trial.path();
+            String api = "--api=" + trial.api().orElseThrow();
+            awaitPolicy(api, "k-random");
+
+            assertOutput(2, "serves the map", CommandRun.of("dev", "crash", "n2", "n1", option));
+            assertOutput(2, "the nodes are n1 to n4", CommandRun.of("dev", "crash", "../n2", option));
+            assertOutput(0, "n4 has crashed", CommandRun.of("dev", "crash", "n4", option));
+            assertOutput(0, "n4 had crashed already", CommandRun.of("dev", "crash", "n4", option));
+            assertOutput(
+                    0,
+                    "to undo it: egoist node deploy --policy k-random --k 2" + System.lineSeparator(),
+                    runHere("deploy", "--policy=k-closest", "--wait=0"));
+            assertOutput(0, "n4 runs again", CommandRun.of("dev", "revive", "n4", option));
+            awaitPolicy(api, "k-closest");
+            Await.until(
+                    "the event",
+                    () -> CommandRun.of("events", api).out().contains("n1 now runs k-closest, k 2"),
+                    () -> CommandRun.of("events", api));
+
+            Path real = Files.writeString(here.resolve("node.yaml"), "name: real\n");
+            assertOutput(2, "-c node.yaml  (the real overlay)", runHere("deploy", "--policy=k-random"));
+            assertOutput(2, "omit -c", CommandRun.of("deploy", "--policy=k-random", option, "--config=" + real));
+            Map<String, String> variables = Map.of("EGOIST_DATA_DIR", here.toString(), "EGOIST_NAME", "real");
+            assertOutput(
+                    0, "--k 2 --trial", CommandRun.with(variables, "deploy", "--policy=k-random", "--wait=0", option));
+            awaitPolicy(api, "k-random");
+        } finally {
+            dev.destroy();
+            dev.waitFor();
+        }
+        try (Stream<Path> files = Files.list(here)) {
+            assertEquals(List.of(here.resolve("node.yaml")), files.toList());
+        }
+    }
+
+    @Test
+    void withoutATrialCommandsSayWhereToRunThem() {
+        assertOutput(
+                NodeExitCodes.UNREACHABLE,
+                "no trial overlay is running in",
+                CommandRun.of("dev", "crash", "n2", "--trial=" + here));
+        assertOutput(
+                2,
+                "in the folder where 'egoist node dev' is running",
+                CommandRun.of("deploy", "--k=4", "--ca=" + here));
+    }
+
+    private static void awaitPolicy(String api, String policy) throws Exception {
+        Await.until(
+                "four members with " + policy,
+                () -> {
+                    Thread.sleep(300); // each command builds a command line and an HTTP client
+                    CommandRun members = CommandRun.of("members", api, "--format=json");
+                    return members.code() == 0
+                            && members.json()
+                                            .path("members")
+                                            .valueStream()
+                                            .filter(one ->
+                                                    one.path("state").asString().matches("alive|self"))
+                                            .filter(one -> one.path("policy")
+                                                    .asString()
+                                                    .equals(policy))
+                                            .count()
+                                    == 4;
+                },
+                () -> CommandRun.of("members", api));
+    }
+
+    private static void assertOutput(int code, String words, CommandRun run) {
+        assertTrue(run.code() == code && (run.out() + run.err()).contains(words), run.toString());
+    }
+
+    private ProcessBuilder process(String... arguments) {
+        return new ProcessBuilder(ClassPath.nodeCommand(arguments))
+                .directory(here.toFile())
+                .redirectErrorStream(true);
+    }
+
+    private CommandRun runHere(String... arguments) throws IOException, InterruptedException {
+        Process process = process(arguments).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new CommandRun(process.waitFor(), output, "");
+    }
+}
