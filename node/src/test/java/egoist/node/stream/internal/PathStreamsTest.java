@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests streams that follow the links, in virtual time. Two paths of two relays each lead from the entry to the exit. */
 class PathStreamsTest {
-    private static final LinkPath UPPER = new LinkPath(List.of(id(5), id(6)));
-    private static final LinkPath LOWER = new LinkPath(List.of(id(7), id(8)));
+    static final LinkPath UPPER = new LinkPath(List.of(id(5), id(6)));
+    static final LinkPath LOWER = new LinkPath(List.of(id(7), id(8)));
     private static final Plan TYPING = Plan.sending(1_000_000).paced(10, 500, 0);
 
     private ModelNetwork network = apart(ModelNetwork.AMPLE_HEAP);
@@ -36,7 +36,7 @@ class PathStreamsTest {
     }
 
     /** Sets the cost of the upper path's middle link. That of the lower path's is 20. */
-    private static void link(ModelNetwork network, int cost) {
+    static void link(ModelNetwork network, int cost) {
         network.links = LinkGraphs.of(
                 PathAlgebra.ADDITIVE,
                 8,

@@ -31,6 +31,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PlainTcpDifferentialTest {
     private static final int STREAMS = 6;
     private static final int FAULTS = 8;
+    private static final long PACKAGED_HEAP = 192 << 20;
+    private static final Plan KEYSTROKES = Plan.sending(20).paced(1, 50, 0);
     /** The lengths of the applications' pauses. The longest exceeds every timeout of the connections between nodes. */
     private static final int[] PAUSE_SECONDS = {1, 1, 2, 3, 7, 18, 18, 25, 70, 345};
 
@@ -82,6 +84,126 @@ class PlainTcpDifferentialTest {
         assertTrue(!conditions.hasTrials() || seeds == 1 || secondsOnTrial > 10 * seeds, "trials took place");
     }
 
+    /** The only kind of route that works. Of each relayed kind there are two. */
+    @SuppressWarnings("ImmutableEnumChecker") // the list is unmodifiable
+    enum Topology {
+        DIRECT(Way.DIRECT),
+        ONE_RELAY(ModelNetwork.NEAR, ModelNetwork.FAR),
+        SEVERAL_RELAYS(PathStreamsTest.UPPER, PathStreamsTest.LOWER);
+
+        private final List<StreamRoute> routes;
+
+        Topology(StreamRoute... routes) {
+            this.routes = List.of(routes);
+        }
+
+        /** Creates a network whose circuits buffer more than a stream may keep. */
+        ModelNetwork network(long heapBytes) {
+            ModelNetwork network = new ModelNetwork(heapBytes);
+            network.down.addAll(List.of(Way.DIRECT, ModelNetwork.NEAR, ModelNetwork.FAR));
+            routes.forEach(network.down::remove);
+            network.circuitBuffer = 1_000_000;
+            if (this == SEVERAL_RELAYS) {
+                PathStreamsTest.link(network, 10);
+            }
+            return network;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyMixOfReadersGetsWhatPlainTcpDelivers(Topology topology) {
+        Integer only = Integer.getInteger("egoist.streams.seed");
+        int seeds = only != null ? 1 : Integer.getInteger("egoist.streams.seeds", Effort.cases(6, 200));
+        for (int seed = only == null ? 0 : only, left = seeds; left > 0; seed++, left--) {
+            try {
+                compareMix(topology, new Random(seed * 0x9E3779B97F4A7C15L));
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError(topology + ", seed " + seed + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    private static void compareMix(Topology topology, Random random) {
+        ModelNetwork network = topology.network(random.nextBoolean() ? ModelNetwork.NO_HEAP : 16 << 20);
+        network.scheduler = new Random(random.nextLong());
+        List<Trial> trials = new ArrayList<>();
+        for (int i = 0; i < STREAMS; i++) {
+            Plan client = reader(random, Start.AT_ONCE);
+            Plan service = reader(random, random.nextInt(3) == 0 ? Start.AFTER_END : Start.AT_ONCE);
+            trials.add(new Trial(client, service, network.plain(client, service), network.forward(client, service)));
+        }
+        for (int i = 0; i < FAULTS; i++) {
+            StreamRoute route = topology.routes.get(random.nextInt(topology.routes.size()));
+            double seconds = 1 + random.nextInt(20);
+            Runnable death = () -> {
+                network.kill(route);
+                network.after(seconds, () -> network.dead.remove(route));
+            };
+            boolean dies = !route.isDirect() && random.nextBoolean();
+            network.after(
+                    10 + 60 * random.nextDouble(), dies ? death : temporarily(network, network.down, route, seconds));
+        }
+        awaitAndCheck(network, trials, false);
+    }
+
+    /** Returns an application that half-closes after its data, and reads fast, slowly or with a long pause. */
+    private static Plan reader(Random random, Start start) {
+        Plan fast = new Plan(start, random.nextInt(3) == 0 ? 100 : 1_500_000, Ending.END, Map.of(), Map.of());
+        return switch (random.nextInt(3)) {
+            case 0 -> fast;
+            case 1 -> fast.paced(40_000, 0, 400);
+            default -> fast.pausingReads(random.nextInt(10), 30 + random.nextInt(60));
+        };
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void pausedDownloadsHoldUpOnlyThemselves(Topology topology) {
+        ModelNetwork network = topology.network(PACKAGED_HEAP);
+        network.relays.retainAll(topology.routes.subList(0, 1)); // so that all streams share one route
+        double download = seconds(network, Plan.sending(10), Plan.sending(8_000_000));
+        double typing = seconds(network, KEYSTROKES, KEYSTROKES);
+        List<Pair> paused = new ArrayList<>();
+        for (int i = 0; i < 60; i++) {
+            paused.add(network.forward(Plan.sending(10).pausingReads(5, 150), Plan.sending(2_500_000)));
+            network.run(0.5);
+        }
+        network.run(5);
+        double beside = seconds(network, Plan.sending(10), Plan.sending(8_000_000));
+        assertTrue(beside < 2 * download, "a download took " + beside + " s instead of " + download + " s");
+        beside = seconds(network, KEYSTROKES, KEYSTROKES);
+        assertTrue(beside < 2 * typing, "keystrokes took " + beside + " s instead of " + typing + " s");
+        if (topology != Topology.DIRECT) {
+            network.relays.add(ModelNetwork.FAR);
+            network.kill(paused.get(0).atEntry.stream.route());
+        }
+        network.await("the paused downloads", 300, () -> paused.stream().allMatch(Pair::isDone));
+        paused.forEach(pair -> assertEquals(new Observed(2_500_000, Ending.END), pair.client.observed()));
+    }
+
+    /** Returns how long a stream takes once a first one has found the route. */
+    private static double seconds(ModelNetwork network, Plan client, Plan service) {
+        network.await("a route", 60, network.forward(Plan.sending(1), Plan.sending(1))::isDone);
+        long began = network.now;
+        network.await("the end of a stream", 90, network.forward(client, service)::isDone);
+        return (network.now - began) / 1e9;
+    }
+
+    /** The acknowledgements of one direction wait behind the data of the other, which nobody reads. */
+    @ParameterizedTest
+    @EnumSource
+    void anApplicationThatDoesNotReadStillSends(Topology topology) {
+        Plan reading = Plan.sending(3_000_000);
+        Plan deaf = reading.pausingReads(0, 100);
+        ModelNetwork network = topology.network(4 << 20);
+        Pair upload = network.forward(deaf, reading);
+        Pair download = network.forward(reading, deaf);
+        Observed whole = new Observed(3_000_000, Ending.END);
+        network.await("the upload", 60, () -> upload.service.observed().equals(whole));
+        network.await("the download", 30, () -> download.client.observed().equals(whole));
+    }
+
     private record Trial(Plan client, Plan service, Pair plain, Pair forwarded) {}
 
     /** Returns the number of seconds in which a route was on trial. */
@@ -116,12 +238,17 @@ class PlainTcpDifferentialTest {
             }
             at += random.nextBoolean() ? 2 * random.nextDouble() : 18;
         }
+        awaitAndCheck(network, trials, conditions == Conditions.NO_BUFFERS_ALL_FAULTS);
+        return secondsOnTrial[0];
+    }
+
+    private static void awaitAndCheck(ModelNetwork network, List<Trial> trials, boolean mayBeLost) {
         network.await(
                 "the end of all applications",
                 3000,
                 () -> trials.size() == STREAMS
                         && trials.stream().allMatch(trial -> trial.plain.isDone() && trial.forwarded.isDone()));
-        trials.forEach(trial -> check(trial, conditions == Conditions.NO_BUFFERS_ALL_FAULTS));
+        trials.forEach(trial -> check(trial, mayBeLost));
         network.await(
                 "the release of all streams",
                 1000,
@@ -130,7 +257,6 @@ class PlainTcpDifferentialTest {
                         .allMatch(pair ->
                                 pair.atEntry.outcome != null && (pair.atExit == null || pair.atExit.outcome != null)));
         assertEquals(0, network.entry.memory.replayBytes() + network.exit.memory.replayBytes(), "leaked buffers");
-        return secondsOnTrial[0];
     }
 
     /** Makes every route slow enough to limit the larger transfers, and changes each rate now and then. */
