@@ -2,9 +2,12 @@ package egoist.node.stream;
 
 import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
+import egoist.node.stream.internal.StreamVersion;
 import egoist.node.transport.Leg;
 import egoist.node.transport.LegTls;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
 import javax.net.ssl.SSLSocket;
 
 /**
@@ -12,13 +15,9 @@ import javax.net.ssl.SSLSocket;
  * each other. A relay between them sees only ciphertext. A key proves no membership, which the caller must check.
  */
 final class CircuitHandshake {
-    /**
-     * The TLS protocol name of version 2 of the stream protocol, which adds acknowledgements and the frames that
-     * resume a stream on another circuit.
-     */
-    private static final String VERSION_2 = "egoist-stream/2";
-    /** The TLS protocol name of version 1 of the stream protocol, as released in commit 3876b80. */
-    private static final String VERSION_1 = "egoist-stream/1";
+    private static final List<String> NAMES = Arrays.stream(StreamVersion.values())
+            .map(StreamVersion::protocolName)
+            .toList();
 
     private final Credentials credentials;
     private final String overlay;
@@ -43,12 +42,12 @@ final class CircuitHandshake {
         return prove(leg, leg.entry(), false);
     }
 
-    /** Returns whether both ends use version 2 of the stream protocol, which can resume streams. */
-    static boolean isResumable(SSLSocket tls) {
-        return VERSION_2.equals(tls.getApplicationProtocol());
+    /** Returns the version on which the two ends have agreed. */
+    static StreamVersion version(SSLSocket tls) {
+        return StreamVersion.values()[NAMES.indexOf(tls.getApplicationProtocol())];
     }
 
     private SSLSocket prove(Leg leg, GlobalId other, boolean client) throws IOException {
-        return LegTls.prove(leg, other, client, credentials, overlay, VERSION_2, VERSION_1);
+        return LegTls.prove(leg, other, client, credentials, overlay, NAMES.toArray(String[]::new));
     }
 }

@@ -105,9 +105,9 @@ final class InboundCircuits {
                 return;
             }
             ground.legs().sighted(leg.entry());
-            boolean resumable = CircuitHandshake.isResumable(tls);
+
             SocketCircuit circuit = overlay.circuit(leg, tls);
-            circuit.run(() -> exits.add(leg.entry(), route, resumable, circuit));
+            circuit.run(() -> exits.add(leg.entry(), route, CircuitHandshake.version(tls), circuit));
         } catch (IOException e) {
             registry.refused("circuit", leg.next(), String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {

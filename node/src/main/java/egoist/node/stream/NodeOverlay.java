@@ -228,13 +228,13 @@ final class NodeOverlay implements Overlay {
             core.run(() -> callback.failed(failure));
             return;
         }
-        boolean resumable = CircuitHandshake.isResumable(tls);
+
         SocketCircuit circuit = circuit(leg, tls);
         circuit.run(() -> {
             if (closed) {
                 circuit.close();
             }
-            return callback.connected(circuit, resumable);
+            return callback.connected(circuit, CircuitHandshake.version(tls));
         });
     }
 

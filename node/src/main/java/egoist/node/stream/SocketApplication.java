@@ -39,6 +39,9 @@ abstract class SocketApplication implements Application {
     /** A read from the application that returns fewer bytes than this shows that a bulk transfer has ended. */
     private static final int BULK_END_BYTES = 256;
 
+    /** How long a stream keeps its permit for large buffers while its window is full. */
+    private static final long BULK_PAUSED_MILLIS = 1000;
+
     private static final long WRITE_RESULT_MILLIS = 1000;
 
     final CoreLock core;
@@ -135,7 +138,7 @@ abstract class SocketApplication implements Application {
         }
     }
 
-    private boolean awaitDemand(StreamEnd stream) throws InterruptedException {
+    private boolean awaitDemand(StreamEnd stream) throws IOException, InterruptedException {
         while (true) {
             changed.drainPermits();
             if (core.call(stream::wantsData)) {
@@ -144,7 +147,11 @@ abstract class SocketApplication implements Application {
             if (!core.call(stream::isSending)) {
                 return false;
             }
-            changed.acquire();
+            if (!bulk) {
+                changed.acquire();
+            } else if (!changed.tryAcquire(BULK_PAUSED_MILLIS, TimeUnit.MILLISECONDS)) {
+                setBulk(false);
+            }
         }
     }
 

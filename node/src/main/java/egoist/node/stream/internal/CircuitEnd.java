@@ -32,7 +32,7 @@ public final class CircuitEnd {
     private final Overlay overlay;
     private final GlobalId peer;
     private final StreamRoute route;
-    private final boolean resumable;
+    private final StreamVersion version;
     private final Io io;
     private final Owner owner;
     private final Deque<Output> queued = new ArrayDeque<>();
@@ -87,11 +87,11 @@ public final class CircuitEnd {
         void closed(CircuitEnd circuit);
     }
 
-    CircuitEnd(Overlay overlay, GlobalId peer, StreamRoute route, boolean resumable, Io io, Owner owner) {
+    CircuitEnd(Overlay overlay, GlobalId peer, StreamRoute route, StreamVersion version, Io io, Owner owner) {
         this.overlay = overlay;
         this.peer = peer;
         this.route = route;
-        this.resumable = resumable;
+        this.version = version;
         this.io = io;
         this.owner = owner;
         heardNanos = overlay.nanos();
@@ -152,7 +152,7 @@ public final class CircuitEnd {
     private Input receiveForStream(FrameType type, ByteBuffer body) {
         Input input = attachment == null ? Input.CONSUMED : attachment.stream.receive(attachment, type, body);
         blocked = input.blocked();
-        if (!blocked && inUse && type.isLast(resumable)) {
+        if (!blocked && inUse && type.isLast(isResumable())) {
             lastHeard = true;
             idleIfDone();
         }
@@ -179,7 +179,7 @@ public final class CircuitEnd {
         Attachment sender = attachment;
         if (next == null && sender != null && !lastSent) {
             next = sender.stream.nextOutput(sender);
-            if (next != null && next.type().isLast(resumable)) {
+            if (next != null && next.type().isLast(isResumable())) {
                 lastSent = true;
                 sender.stream.sentLast(next.type());
             }
@@ -317,7 +317,11 @@ public final class CircuitEnd {
     }
 
     boolean isResumable() {
-        return resumable;
+        return version != StreamVersion.PLAIN;
+    }
+
+    StreamVersion version() {
+        return version;
     }
 
     boolean isAttached() {

@@ -88,9 +88,9 @@ final class CircuitPool implements CircuitEnd.Owner {
         }
 
         @Override
-        public CircuitEnd connected(CircuitEnd.Io io, boolean resumable) {
+        public CircuitEnd connected(CircuitEnd.Io io, StreamVersion version) {
             dials--;
-            CircuitEnd circuit = new CircuitEnd(overlay, key.exit, key.route, resumable, io, CircuitPool.this);
+            CircuitEnd circuit = new CircuitEnd(overlay, key.exit, key.route, version, io, CircuitPool.this);
             circuits.add(circuit);
             listener.connected(key.exit, key.route);
             offer(circuit);

@@ -21,6 +21,8 @@ public final class EntryStream extends StreamEnd {
     /** The timeout for moving a stream to a faster route while its current route still works. */
     private static final long OPTIONAL_MOVE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private static final long MIN_FETCH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final EntryStreams table;
     private final RouteSelector selector;
     private final Request request;
@@ -37,6 +39,15 @@ public final class EntryStream extends StreamEnd {
      */
     private long connectingUntilNanos;
 
+    /** The position last acknowledged on a second circuit, and the last one of which the exit has confirmed that. */
+    private long offeredPosition;
+
+    private long relievedPosition;
+
+    /** When the other end's position may next be fetched on a second circuit, and the pause that has led to it. */
+    private long fetchNanos;
+
+    private long fetchPauseNanos;
     private boolean droppedBacklog;
     private @Nullable Refusal refusal;
     private String dialFailure = "no answer";
@@ -70,7 +81,9 @@ public final class EntryStream extends StreamEnd {
         /** A new route is needed because the current relay is leaving or was excluded. */
         LEAVE,
         /** The current route works, but another may be faster. */
-        PREFER
+        PREFER,
+        /** The route works, but acknowledgements need a second circuit, because they wait behind data. */
+        ACKNOWLEDGE
     }
 
     EntryStream(EntryStreams table, Overlay overlay, StreamMemory memory, Request request, Application client) {
@@ -80,6 +93,7 @@ public final class EntryStream extends StreamEnd {
         this.request = request;
         this.beganNanos = overlay.nanos();
         this.connectingUntilNanos = beganNanos;
+        this.fetchNanos = beganNanos;
     }
 
     // The methods below search for a connection (circuit) that can carry the stream.
@@ -135,12 +149,27 @@ public final class EntryStream extends StreamEnd {
                 && !preferred.equals(route())
                 && now - preferredNanos < OPTIONAL_MOVE_NANOS
                 && selector.isAllowed(peer, preferred);
-        return prefers ? Purpose.PREFER : Purpose.NONE;
+        if (prefers) {
+            return Purpose.PREFER;
+        }
+        boolean starved =
+                (isStarved() && now - fetchNanos >= 0) || (gauge.isPeerStarved() && received() > relievedPosition);
+        return starved ? Purpose.ACKNOWLEDGE : Purpose.NONE;
+    }
+
+    @Override
+    void starved() {
+        if (purpose == Purpose.NONE) {
+            updateSearch(overlay.nanos());
+        }
     }
 
     private List<RouteAttempts.Try> routes() {
         if (purpose == Purpose.PREFER && preferred != null) {
             return List.of(selector.attempt(peer, preferred));
+        }
+        if (purpose == Purpose.ACKNOWLEDGE) {
+            return List.of(selector.attempt(peer, route()));
         }
         StreamRoute pinned = request.pinned();
         if (pinned == null) {
@@ -164,7 +193,9 @@ public final class EntryStream extends StreamEnd {
 
     /** Returns the paths over the links that the current search may try. */
     List<RouteAttempts.Try> paths() {
-        return purpose != Purpose.PREFER && (request.pinned() == null || followsLinks())
+        return purpose != Purpose.PREFER
+                        && purpose != Purpose.ACKNOWLEDGE
+                        && (request.pinned() == null || followsLinks())
                 ? selector.pathAttempts(peer)
                 : List.of();
     }
@@ -200,6 +231,10 @@ public final class EntryStream extends StreamEnd {
         ByteBuffer body = ByteBuffer.allocate(Short.BYTES + Long.BYTES);
         body.putShort((short) request.service()).putLong(request.number());
         circuit.send(Output.of(open ? FrameType.RESUME : FrameType.OPEN, body.array()));
+        if (purpose == Purpose.ACKNOWLEDGE) {
+            offeredPosition = received();
+            circuit.send(Output.of(FrameType.ACK, offeredPosition));
+        }
         limitAttachments();
     }
 
@@ -304,6 +339,8 @@ public final class EntryStream extends StreamEnd {
             choose(from);
             makeCurrent(from);
             endSearch(from);
+        } else if (type == FrameType.ACK && purpose == Purpose.ACKNOWLEDGE) {
+            exchanged(body.getLong());
         } else if (type == FrameType.ACK && from.circuit.isResumable()) {
             acknowledge(body.getLong());
             if (!open) {
@@ -326,6 +363,19 @@ public final class EntryStream extends StreamEnd {
         } else {
             from.circuit.close();
         }
+    }
+
+    /** Ends an exchange of positions on a second circuit. If the service does not read either, the next one can wait. */
+    private void exchanged(long position) {
+        long now = overlay.nanos();
+        relievedPosition = offeredPosition;
+        fetchPauseNanos = position > acknowledged()
+                ? 0
+                : Math.min(SILENCE_NANOS, Math.max(MIN_FETCH_PAUSE_NANOS, 2 * fetchPauseNanos));
+        fetchNanos = now + fetchPauseNanos;
+        acknowledge(position);
+        stopSearch();
+        updateSearch(now);
     }
 
     private void choose(Attachment winner) {

@@ -75,8 +75,8 @@ public final class ExitStreams {
     }
 
     /** Adds an incoming circuit after the node that opened it has proved its identity. */
-    public CircuitEnd add(GlobalId entry, StreamRoute route, boolean resumable, CircuitEnd.Io io) {
-        CircuitEnd circuit = new CircuitEnd(overlay, entry, route, resumable, io, owner);
+    public CircuitEnd add(GlobalId entry, StreamRoute route, StreamVersion version, CircuitEnd.Io io) {
+        CircuitEnd circuit = new CircuitEnd(overlay, entry, route, version, io, owner);
         circuits.add(circuit);
         return circuit;
     }

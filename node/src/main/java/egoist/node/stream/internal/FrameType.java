@@ -29,6 +29,7 @@ public enum FrameType {
     /**
      * Acknowledges received data, and also answers {@link #RESUME}. Body: the offset in the stream up to which
      * everything was received (64 bits), optionally followed by the report that {@link TransferGauge} describes.
+     * In version 3, the number of bytes after which the sender wants an acknowledgement follows (32 bits).
      */
     ACK,
     /**

@@ -97,12 +97,8 @@ public interface Overlay {
 
     /** Receives the result of {@link #dial}. */
     interface Dial {
-        /**
-         * Called when the circuit is established; returns its end.
-         *
-         * @param resumable whether the other node uses version 2 of the protocol, which can resume streams
-         */
-        CircuitEnd connected(CircuitEnd.Io io, boolean resumable);
+        /** Called when the circuit is established; returns its end. */
+        CircuitEnd connected(CircuitEnd.Io io, StreamVersion version);
 
         void failed(DialFailure failure);
     }

@@ -5,8 +5,7 @@ import java.util.Deque;
 import java.util.Iterator;
 
 /**
- * The last bytes that an application sent, kept so that they can be sent again after a route change. When memory is
- * short the oldest bytes are dropped, unless the stream waits instead.
+ * The last bytes that an application sent, kept so that they can be sent again after a route change.
  */
 final class ReplayBuffer {
     /**
@@ -91,25 +90,17 @@ final class ReplayBuffer {
         }
     }
 
-    /**
-     * Drops the oldest chunks while the memory budget is exceeded, but only those before the given stream position.
-     */
-    void shrink(long position) {
-        while (startsBefore(position) && isFull()) {
-            dropOldest();
-        }
+    /** Returns the memory that the chunks occupy. */
+    long heldBytes() {
+        return heldBytes;
     }
 
-    /** Returns whether the buffer holds more than the memory budget allows. */
-    boolean isFull() {
-        return !chunks.isEmpty() && !memory.allows(heldBytes);
-    }
-
-    private boolean startsBefore(long position) {
+    /** Returns whether a whole chunk lies before that position. */
+    boolean startsBefore(long position) {
         return !chunks.isEmpty() && chunks.getFirst().end() <= position;
     }
 
-    private void dropOldest() {
+    void dropOldest() {
         Chunk chunk = chunks.removeFirst();
         charge(-(chunk.bytes.length + CHUNK_OVERHEAD));
         if (chunk.writers == 0) {

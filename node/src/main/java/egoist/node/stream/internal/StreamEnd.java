@@ -1,7 +1,6 @@
 package egoist.node.stream.internal;
 
 import egoist.node.identity.GlobalId;
-import egoist.node.stream.path.internal.LinkPath;
 import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.way.Way;
 import java.nio.ByteBuffer;
@@ -22,7 +21,6 @@ public abstract class StreamEnd {
     /** Silence after which the route counts as lost. It exceeds the keep-alive interval. */
     static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(8);
 
-    private static final long ACK_BYTES = 1 << 20;
     private static final long ACK_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
     /**
      * The delay before the circuit is closed to signal an abort to a peer with protocol version 1, which accepts no
@@ -44,6 +42,7 @@ public abstract class StreamEnd {
 
     private final Application application;
     private final ReplayBuffer replay;
+    private final SendWindow window;
     /** The circuit on which this end sends; null while the stream has no route. */
     @Nullable
     Attachment current;
@@ -54,13 +53,13 @@ public abstract class StreamEnd {
     /** The last time at which the node at the other end of the stream was known to be reachable. */
     long heardNanos;
 
-    private long acknowledged;
     private boolean ended;
     private long received;
     private long ackSent;
+    private int ackStep = SendWindow.MAX_STEP;
     private long ackSentNanos;
     private boolean delivering;
-    private long deliveringNanos;
+
     private boolean endReceived;
     private boolean discarding;
     private boolean applicationClosed;
@@ -75,6 +74,7 @@ public abstract class StreamEnd {
         this.peer = peer;
         this.application = application;
         this.replay = new ReplayBuffer(memory);
+        this.window = new SendWindow(memory, replay);
         this.heardNanos = overlay.nanos();
     }
 
@@ -84,6 +84,9 @@ public abstract class StreamEnd {
     /** Called after a circuit of the unfinished stream has closed and was removed. */
     abstract void detached(Attachment closed, boolean wasCurrent);
 
+    /** Called while acknowledgements in either direction are held up behind data, so that the entry can relieve them. */
+    void starved() {}
+
     /** Removes the finished stream from the node's set of streams. */
     abstract void forget();
 
@@ -91,23 +94,22 @@ public abstract class StreamEnd {
 
     /**
      * Returns whether the application's next data should be read, which is the case once all earlier data have been
-     * written to the network.
+     * written to the network and the window has room.
      */
     public boolean wantsData() {
         Attachment out = current;
         boolean written = out != null && out.outPosition == replay.end() && !out.circuit.isWritingData();
-        return isSending() && (open ? written && !(keepsAll() && replay.isFull()) : replay.end() == 0);
+        return isSending() && (open ? written && !window.isFull(isDeaf()) : replay.end() == 0);
     }
 
-    /**
-     * Returns whether the stream waits for acknowledgements when its replay buffer is full. The socket buffers along a
-     * path can hold more than any replay buffer, and the death of a relay would lose the difference. But acknowledgements
-     * cannot arrive while the local application does not read, and plain TCP would still carry its output then.
-     */
-    private boolean keepsAll() {
-        return resumable
-                && route instanceof LinkPath
-                && !(delivering && overlay.nanos() - deliveringNanos > SILENCE_NANOS);
+    /** Returns whether acknowledgements would have to wait behind the data that this end receives. */
+    private boolean isDeaf() {
+        return delivering || gauge.isInboundQueued(overlay.nanos());
+    }
+
+    /** Returns whether this end waits for an acknowledgement that its circuit cannot deliver in time. */
+    boolean isStarved() {
+        return isSending() && isDeaf() && window.isFull(true);
     }
 
     /** Returns whether the stream still accepts data from the application, now or later. */
@@ -123,8 +125,8 @@ public abstract class StreamEnd {
             }
             replay.append(bytes, length);
             sentBytes = replay.end();
-            trimReplay();
             requestWriters();
+            updateWindow();
         }
     }
 
@@ -165,15 +167,23 @@ public abstract class StreamEnd {
         }
     }
 
-    private void trimReplay() {
-        if (open && current != null) {
-            replay.dropBefore(resumable ? Math.min(acknowledged, current.outPosition) : current.outPosition);
-            if (!keepsAll()) {
-                replay.shrink(current.outPosition);
-            }
-            if (route instanceof LinkPath && wantsData()) {
-                application.wake();
-            }
+    private void updateWindow() {
+        if (!open || current == null) {
+            return;
+        }
+        if (!resumable) {
+            replay.dropBefore(current.outPosition);
+            return;
+        }
+        window.trim(current.outPosition, isDeaf());
+        boolean starved = isStarved();
+        if (gauge.setStarved(starved) || window.isStepOutdated()) {
+            sendAck();
+        }
+        if (starved) {
+            starved();
+        } else if (wantsData()) {
+            application.wake();
         }
     }
 
@@ -222,7 +232,7 @@ public abstract class StreamEnd {
         if (type == FrameType.ACK) {
             acknowledge(body.getLong());
             if (from == current) {
-                gauge.read(body, overlay.nanos());
+                readReport(body);
             }
             return Input.CONSUMED;
         }
@@ -249,21 +259,38 @@ public abstract class StreamEnd {
         return Input.CONSUMED;
     }
 
+    private void readReport(ByteBuffer body) {
+        gauge.read(body, overlay.nanos());
+        if (body.remaining() >= Integer.BYTES) {
+            ackStep = Math.max(1, Math.min(SendWindow.MAX_STEP, body.getInt()));
+            acknowledgeStep();
+        }
+    }
+
+    private void acknowledgeStep() {
+        if (received - ackSent >= ackStep) {
+            sendAck();
+        }
+        if (gauge.isPeerStarved()) {
+            starved();
+        }
+    }
+
     private Input deliver(Attachment from, boolean end, int length) {
         long duplicate = received - from.inPosition;
         from.inPosition += end ? 1 : length;
-        if (discarding || endReceived || from.inPosition <= received) {
+        if (endReceived || from.inPosition <= received) {
             return Input.CONSUMED;
         }
         received = from.inPosition;
+        acknowledgeStep(); // also of discarded data, or their sender would wait for ever
+        if (discarding) {
+            return Input.CONSUMED;
+        }
         receivedBytes = end ? receivedBytes : received;
         endReceived = end;
         gauge.received(length);
         delivering = true;
-        deliveringNanos = overlay.nanos();
-        if (received - ackSent >= ACK_BYTES) {
-            sendAck();
-        }
         return new Input(false, this, (int) duplicate);
     }
 
@@ -324,18 +351,18 @@ public abstract class StreamEnd {
         if (resumable && current != null && !current.circuit.hasSentLast()) {
             ackSent = received;
             ackSentNanos = overlay.nanos();
-            current.circuit.sendAck(gauge.acknowledgement(received, ackSentNanos));
+            current.circuit.sendAck(gauge.acknowledgement(received, window.announceStep(), ackSentNanos));
         }
     }
 
     void acknowledge(long position) {
-        acknowledged = Math.max(acknowledged, Math.min(position, replay.end() + (ended ? 1 : 0)));
-        trimReplay();
+        window.acknowledge(Math.min(position, replay.end() + (ended ? 1 : 0)));
+        updateWindow();
     }
 
     /** Returns the position up to which the other end has acknowledged this end's data. */
     long acknowledged() {
-        return acknowledged;
+        return window.acknowledged();
     }
 
     /** Returns whether the application still expects data. */
@@ -395,13 +422,15 @@ public abstract class StreamEnd {
         current = next;
         route = next.circuit.route();
         resumable = next.circuit.isResumable();
+        // No relay can die on a direct route, and an older node acknowledges too rarely for a small window.
+        window.setStrict(!route.isDirect() && next.circuit.version() == StreamVersion.WINDOWED);
         heardNanos = overlay.nanos();
         gauge.routeChanged(heardNanos);
     }
 
     /** Continues sending on another circuit. */
     void moveTo(Attachment next, long generation) {
-        next.sendFrom(Math.max(acknowledged, replay.start()));
+        next.sendFrom(Math.max(acknowledged(), replay.start()));
         makeCurrent(next);
         next.circuit.send(Output.of(FrameType.START, generation, next.outStart, received));
     }
@@ -456,7 +485,7 @@ public abstract class StreamEnd {
             if (former.stream().noneMatch(older -> older.inPosition <= received)) {
                 finish(Outcome.LOST);
             }
-        } else if (acknowledged >= now.outStart) {
+        } else if (acknowledged() >= now.outStart) {
             former.forEach(older -> older.circuit.close());
         }
     }
@@ -480,14 +509,16 @@ public abstract class StreamEnd {
             // of the other node.
             heardNanos = now;
         }
-        boolean writeBlocked = current != null && current.circuit.isInWrite();
+        window.tick();
+        boolean writeBlocked = current != null
+                && (current.circuit.isInWrite() || (window.isFull(isDeaf()) && !gauge.isPeerReadBlocked()));
         boolean reportDue = gauge.tick(replay.end(), writeBlocked, delivering, isReceiving(), now);
         if (reportDue
                 || received - ackSent >= TransferGauge.TRANSFER_BYTES
                 || (received > ackSent && now - ackSentNanos >= ACK_DELAY_NANOS)) {
             sendAck();
         }
-        trimReplay();
+        updateWindow();
         checkFormerRoutes();
         if (now - heardNanos - SILENCE_NANOS > overlay.routeWaitNanos()) {
             finish(Outcome.LOST);

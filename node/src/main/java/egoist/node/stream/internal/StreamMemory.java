@@ -5,12 +5,15 @@ import java.util.Deque;
 
 /**
  * Divides the heap among streams. Every connection has a fixed share for its buffers, which bounds the number of
- * streams. Replay buffers, which keep sent data for retransmission, grow into what is left. A limited number of
- * streams may use large buffers for bulk transfers.
+ * streams. Each stream's share includes a small window for unacknowledged data, and windows may borrow what is left. A
+ * limited number of streams may use large buffers for bulk transfers.
  */
 public final class StreamMemory {
     /** Size of a bulk stream's read buffer: seven frames, whose TLS records the JDK writes in one system call (at most 128 KiB). */
     public static final int LARGE_BUFFER = 7 * FrameType.MAX_BODY;
+
+    /** The window that a stream has even if no memory is left to borrow: two frames. */
+    static final long OWN_WINDOW = 32 * 1024;
 
     private static final long MIB = 1 << 20;
     /**
@@ -23,16 +26,14 @@ public final class StreamMemory {
     private static final long RESERVED_BYTES = 48 * MIB;
 
     private static final long MIN_REPLAY_BYTES = 4 * MIB;
-    /**
-     * The maximum number of sent bytes that one stream keeps for retransmission. It exceeds what the socket buffers
-     * along a relayed route can hold.
-     */
-    private static final long MAX_REPLAY_PER_STREAM = 96 * MIB;
-    /**
-     * Only streams that keep at most this many bytes for retransmission may use the last quarter of the memory budget,
-     * so that downloads cannot crowd out interactive streams such as ssh.
-     */
-    private static final long SMALL_REPLAY = 256 * 1024;
+    /** The largest window. It exceeds what a route can usefully hold. */
+    private static final long MAX_WINDOW = 96 * MIB;
+
+    /** The number of equal slices of the budget. Two thirds of the budget are lent only as one slice to a stream. */
+    private static final int SLICES = 128;
+
+    /** A slice takes at most one part in this many of the free memory, so that later streams find some too. */
+    private static final int LAST_SLICES = 8;
 
     private static final int MAX_BULK_STREAMS = 16;
     /**
@@ -67,7 +68,7 @@ public final class StreamMemory {
 
     /** Adapts the memory budget for retransmission data to the number of connections, and drops unused buffers. */
     public void maintain(int circuits) {
-        replayLimit = Math.max(0, Math.min(heapBytes / 4, availableBytes() - circuits * CIRCUIT_BYTES));
+        replayLimit = Math.max(0, Math.min(heapBytes / 2, availableBytes() - circuits * CIRCUIT_BYTES));
         ticksWithoutBulk = bulkStreams > 0 ? 0 : Math.min(SPARE_TICKS, ticksWithoutBulk + 1);
         while (!spare.isEmpty() && (ticksWithoutBulk == SPARE_TICKS || !spareFits(0))) {
             spare.pop();
@@ -82,11 +83,20 @@ public final class StreamMemory {
         return replayBytes + (long) (spare.size() + more) * LARGE_BUFFER <= replayLimit;
     }
 
-    /** Returns whether a stream that holds that many bytes for retransmission may keep them. */
-    boolean allows(long heldBytes) {
-        return heldBytes <= SMALL_REPLAY
-                ? replayBytes <= replayLimit
-                : replayBytes <= replayLimit / 4 * 3 && heldBytes <= MAX_REPLAY_PER_STREAM;
+    /**
+     * Returns the largest window of a stream that holds that many bytes now. Paused streams do not return what they have
+     * borrowed, so only a third of the budget goes to whichever streams ask first, and each gets half of its remainder.
+     */
+    long allowance(long heldBytes) {
+        long free = replayLimit - (replayBytes - heldBytes);
+        long slice = Math.min(replayLimit / SLICES, free / LAST_SLICES);
+        long surplus = Math.max(0, free - replayLimit / 3 * 2) / 2;
+        return Math.max(OWN_WINDOW, Math.min(MAX_WINDOW, slice + surplus));
+    }
+
+    /** Returns whether windows hold memory that the buffers of newer circuits may need. */
+    boolean isOverdrawn() {
+        return replayBytes > replayLimit;
     }
 
     /**
@@ -104,10 +114,10 @@ public final class StreamMemory {
 
     /**
      * Takes one of the limited permits that let a stream use large buffers for a bulk transfer. Returns false if no
-     * permit is left.
+     * permit is left, or if windows are too small for such buffers.
      */
     public boolean beginBulk() {
-        boolean granted = bulkStreams < MAX_BULK_STREAMS;
+        boolean granted = bulkStreams < MAX_BULK_STREAMS && allowance(0) >= 2L * LARGE_BUFFER;
         bulkStreams += granted ? 1 : 0;
         return granted;
     }

@@ -31,6 +31,9 @@ final class TransferGauge {
     /** The data that the sender of the report is waiting for are queued on the route. */
     private static final int INBOUND_QUEUED = 32;
 
+    /** The sender waits for an acknowledgement that is held up behind data, and needs it on another circuit. */
+    private static final int STARVED = 64;
+
     /** The age of the latest report from a sender at which the next one is overdue: two ticks. */
     private static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     /** The ticks after which unacknowledged data count as queued. Version 0.3 acknowledges only once a second. */
@@ -43,6 +46,7 @@ final class TransferGauge {
 
     private int flags;
     private int echo;
+    private boolean starved;
     private boolean peerReports;
     private int peerFlags;
     private boolean lastFrameWasFull;
@@ -76,17 +80,29 @@ final class TransferGauge {
         return begins;
     }
 
-    /** Returns an acknowledgement with a report. */
-    Output acknowledgement(long received, long now) {
-        ByteBuffer body = ByteBuffer.allocate(Long.BYTES + REPORT_BYTES)
+    /** Records whether this end is starved of acknowledgements, and returns whether that has changed. */
+    boolean setStarved(boolean now) {
+        boolean changed = starved != now;
+        starved = now;
+        return changed;
+    }
+
+    boolean isPeerStarved() {
+        return peerIs(STARVED);
+    }
+
+    /** Returns an acknowledgement with a report, and with the step in which this end wants its own data acknowledged. */
+    Output acknowledgement(long received, int step, long now) {
+        ByteBuffer body = ByteBuffer.allocate(Long.BYTES + REPORT_BYTES + Integer.BYTES)
                 .putLong(received)
                 .putInt((int) TimeUnit.NANOSECONDS.toMillis(now))
-                .put((byte) (flags | echo));
+                .put((byte) (flags | echo | (starved ? STARVED : 0)))
+                .putInt(step);
         echo = 0;
         return Output.of(FrameType.ACK, body.array());
     }
 
-    /** Reads the rest of an acknowledgement that arrived on the current circuit. */
+    /** Reads the report of an acknowledgement that arrived on the current circuit. */
     void read(ByteBuffer report, long now) {
         if (report.remaining() < REPORT_BYTES) {
             return;

@@ -77,6 +77,9 @@ final class ModelNetwork {
     LinkGraph links = LinkGraph.EMPTY;
 
     boolean resumable = true;
+
+    /** Whether the nodes have version 3 of the protocol. */
+    boolean windowed = true;
     /** Whether acknowledgements carry reports, which version 0.3 neither sends nor reads. */
     boolean reports = true;
     /** The size of the send buffer and of the receive buffer of new circuits. */
@@ -139,6 +142,12 @@ final class ModelNetwork {
                 exit.memory,
                 (from, service) -> service(pairs.get(oneService ? pairs.size() - 1 : service)),
                 () -> maxStreams);
+    }
+
+    StreamVersion version() {
+        return !resumable
+                ? StreamVersion.PLAIN
+                : reports && windowed ? StreamVersion.WINDOWED : StreamVersion.RESUMABLE;
     }
 
     private int delaySteps(StreamRoute route) {
@@ -311,7 +320,7 @@ final class ModelNetwork {
         tcp.right.shape(() -> rate(route, downRates), () -> retransmissionNanos(route, downLoss));
         circuits.put(tcp, route);
         ModelCircuit atExit = new ModelCircuit(tcp.right, reports);
-        atExit.end = exits.add(from, route, resumable, atExit);
+        atExit.end = exits.add(from, route, version(), atExit);
         circuitEnds.add(atExit);
         return tcp;
     }
@@ -340,7 +349,7 @@ final class ModelNetwork {
             dials--;
             ModelCircuit atEntry = new ModelCircuit(connect(ENTRY, route).left, reports);
             circuitEnds.add(atEntry);
-            atEntry.end = callback.connected(atEntry, resumable);
+            atEntry.end = callback.connected(atEntry, version());
         } else {
             after(isUp(route) ? 0 : 5, () -> {
                 dials--;

@@ -214,6 +214,7 @@ class PlainTcpDifferentialTest {
         network.resumable = conditions != Conditions.VERSION_1;
         network.scheduler = new Random(random.nextLong());
         network.connectSeconds = random.nextInt(4) == 0 ? random.nextInt(4) : 0;
+        network.windowed = random.nextInt(4) > 0;
         List<Trial> trials = new ArrayList<>();
         int[] secondsOnTrial = {0};
         if (conditions.hasTrials()) {

@@ -215,6 +215,7 @@ class StreamScenariosTest {
     @Test
     void aGapThatNoBufferCoversResetsBothApplications() {
         network = new ModelNetwork(ModelNetwork.NO_HEAP);
+        network.windowed = false;
         awaitRelay();
         Pair pair = network.forward(IDLE, Plan.sending(9_000_000));
         network.run(1);

@@ -1,0 +1,117 @@
+package egoist.node.stream.internal;
+
+/**
+ * The flow control of one direction of a stream. The sender keeps every byte until it is acknowledged, and waits while
+ * those bytes fill its window. It asks for an acknowledgement after each eighth of the window, as quinn's receiver
+ * grants credit, so that a window is never used up for want of one.
+ *
+ * <p>The window follows the stream's rate, up to what {@link StreamMemory} allows. A reader that pauses leaves a whole
+ * window in the route's buffers, so a window that is larger than needed would only take memory from other streams.
+ */
+final class SendWindow {
+    /** The number of bytes after which a receiver acknowledges, unless it is asked to do so sooner. */
+    static final int MAX_STEP = 1 << 20;
+
+    /** A window that slows no stream: the limit of a socket's send buffer on Linux, and four of the largest steps. */
+    private static final long AMPLE = 4L * MAX_STEP;
+
+    private static final int STEPS = 8;
+
+    /** A stream that has been idle may use one part in this many of its allowance. */
+    private static final int INITIAL_SHARE = 16;
+
+    private final StreamMemory memory;
+    private final ReplayBuffer replay;
+
+    /** The bytes acknowledged in about the last second. */
+    private long recent;
+
+    private long acknowledged;
+    private int announcedStep = MAX_STEP;
+    private boolean strict;
+
+    SendWindow(StreamMemory memory, ReplayBuffer replay) {
+        this.memory = memory;
+        this.replay = replay;
+    }
+
+    /**
+     * Sets whether the stream waits even if its window is small. Otherwise it gives up its oldest bytes then, and with
+     * them the ability to survive the loss of its circuit.
+     */
+    void setStrict(boolean strict) {
+        this.strict = strict;
+    }
+
+    void acknowledge(long position) {
+        recent += Math.max(0, position - acknowledged);
+        acknowledged = Math.max(acknowledged, position);
+    }
+
+    long acknowledged() {
+        return acknowledged;
+    }
+
+    /** Lets the recent rate decay. Must be called four times a second. */
+    void tick() {
+        recent -= recent / 4;
+    }
+
+    private long allowance() {
+        return memory.allowance(replay.heldBytes());
+    }
+
+    private long size() {
+        long allowance = allowance();
+        return strict
+                ? Math.min(allowance, Math.max(StreamMemory.OWN_WINDOW, allowance / INITIAL_SHARE) + recent)
+                : Math.max(allowance, AMPLE);
+    }
+
+    /**
+     * Returns whether the sender must wait for an acknowledgement.
+     *
+     * @param deaf whether acknowledgements are held up behind the data of the other direction
+     */
+    boolean isFull(boolean deaf) {
+        return replay.heldBytes() >= size() && waits(deaf);
+    }
+
+    private boolean waits(boolean deaf) {
+        return strict || (!deaf && allowance() >= AMPLE);
+    }
+
+    /** Drops the bytes before a position that are acknowledged, or for which there is no memory. */
+    void trim(long written, boolean deaf) {
+        replay.dropBefore(Math.min(acknowledged, written));
+        while (isExcessive(deaf) && replay.startsBefore(written)) {
+            replay.dropOldest();
+        }
+    }
+
+    /** What a stream has borrowed is taken back only if hundreds of later streams need it for their own buffers. */
+    private boolean isExcessive(boolean deaf) {
+        return waits(deaf)
+                ? memory.isOverdrawn() && replay.heldBytes() > 2 * StreamMemory.OWN_WINDOW
+                : replay.heldBytes() > allowance();
+    }
+
+    /** Small chunks can fill the window with few bytes, so a full window may need a step below an eighth. */
+    private int step() {
+        long size = size();
+        long step = Math.min(MAX_STEP, size / STEPS);
+        return (int) Math.max(1, replay.heldBytes() < size ? step : Math.min(step, (replay.end() - acknowledged) / 2));
+    }
+
+    /** Returns whether the window is in use, and the receiver's step is far from the right one. */
+    boolean isStepOutdated() {
+        int step = step();
+        return replay.heldBytes() >= size() / STEPS && (announcedStep > 2 * step || 2 * announcedStep < step);
+    }
+
+    /** Returns the number of bytes after which the receiver should acknowledge, and notes that it has been told. */
+    int announceStep() {
+        announcedStep = step();
+        return announcedStep;
+    }
+}
