@@ -6,16 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.stream.rule.Forward;
 import egoist.node.stream.rule.StreamRules;
+import egoist.node.transport.Leg;
+import egoist.node.transport.LegTls;
+import egoist.node.transport.Legs;
+import egoist.node.transport.NodeTransport;
+import egoist.node.transport.internal.frame.PathRequest;
+import egoist.node.transport.internal.frame.PathStamp;
 import egoist.node.view.Carried;
 import egoist.node.view.Member;
 import egoist.node.view.RouteTestPlan;
 import egoist.node.view.RouteTestResult;
 import egoist.node.view.route.internal.MissingRoute;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.net.DatagramSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -171,6 +179,143 @@ class ChainStreamsTest {
                 assertEquals(number, socket.getInputStream().read());
             }
         }
+    }
+
+    private void startWithRelays() throws Exception {
+        startAll("", NodeSettings.Hidden.FALSE);
+        relay(2, "all");
+        relay(3, "all");
+        await("an echo", this::echoes);
+    }
+
+    private List<String> waiting(int number) {
+        return nodes.get(number).streams().waiting().stream()
+                .map(one -> one.name() + " | " + one.reason())
+                .toList();
+    }
+
+    @Test
+    void aStreamAndAFlowWaitWhileTheirOnlyGatewayIsExcluded() throws Exception {
+        startWithRelays();
+        try (UdpEcho udp = new UdpEcho(0);
+                DatagramSocket client = UdpEcho.client();
+                Socket socket = StreamOverlay.connect(port)) {
+            follow(4, StreamOverlay.rules("7=" + echo.port() + " to n1, 7/udp=" + udp.port() + " to n1", "", ""));
+            follow(1, StreamOverlay.rules("", port + " -> n4:7, " + port + "/udp -> n4:7", "nobody"));
+            StreamOverlay.echoMillis(socket);
+            await("a datagram", () -> UdpEcho.echoes(client, port, new byte[1]));
+            nodes.get(1).follow(LinkRules.of("n3", ""));
+            await("the end of relaying", () -> nodes.get(3).carried().streams().isEmpty());
+            socket.getOutputStream().write(9);
+            await("the stream and the flow", () -> waiting(1).size() == 2);
+            assertEquals(
+                    "n4 | n4: links.exclude rules out n3, and no other route answers",
+                    waiting(1).get(0));
+            assertTrue(
+                    waiting(4).contains("n1 | n1 has not resumed it"),
+                    waiting(4).toString());
+            assertEquals(0, socket.getInputStream().available());
+
+            nodes.get(1).follow(LinkRules.NONE);
+            assertEquals(9, socket.getInputStream().read());
+            await("no more waiting", () -> waiting(1).isEmpty());
+        }
+        await(
+                "the access log",
+                () -> List.copyOf(overlay.accesses).stream()
+                        .anyMatch(one -> one.route().equals("via n2, n3")));
+    }
+
+    private boolean reports(int number, String text) {
+        return nodes.get(number).problems().stream()
+                .anyMatch(problem -> problem.text().contains(text));
+    }
+
+    @Test
+    void oneClientMayFillARelayUntilAnotherNeedsItsShare() throws Exception {
+        startWithRelays();
+        follow(3, StreamRules.of("", "", "", "all", new StreamRules.Limits(100, 6, 100_000)));
+        List<Socket> sockets = new ArrayList<>();
+        try {
+            await("six streams", () -> {
+                sockets.add(StreamOverlay.connect(port));
+                Socket last = sockets.get(sockets.size() - 1);
+                try {
+                    StreamOverlay.echoMillis(last);
+                } catch (IOException e) { // a measurement holds a circuit for a moment
+                    sockets.remove(last);
+                    last.close();
+                }
+                return sockets.size() == 6;
+            });
+            assertFalse(echoes());
+            await(
+                    "the reason",
+                    () -> nodes.get(1)
+                            .streams()
+                            .failures()
+                            .contains("busy: n4: on the path via n2, n3, n3 has reached limits.relayed"));
+            await(
+                    "both problems",
+                    () -> reports(1, "n3 has reached limits.relayed") && reports(3, "limits.relayed (6)"));
+
+            int other = Loopback.freePort();
+            follow(4, StreamOverlay.rules("7=" + echo.port() + " to all", "", ""));
+            follow(2, StreamOverlay.rules("", other + " -> n4:7", "all"));
+            try (Socket rival = StreamOverlay.connect(other)) {
+                StreamOverlay.echoMillis(rival);
+                await(
+                        "the stream that has made room",
+                        () -> waiting(1).stream().anyMatch(one -> one.contains("limits.relayed")));
+                relay(3, "all");
+                for (Socket socket : sockets) {
+                    StreamOverlay.echoMillis(socket);
+                }
+            }
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        }
+    }
+
+    /** Makes n2 pass on a request that n1 has signed some minutes ago, and returns whether n3 relays it. */
+    private boolean replay(int minutes, long incarnationOfThird) throws Exception {
+        long nonce =
+                PathStamp.of(System.currentTimeMillis() - minutes * 60_000L, minutes, List.of(0L, incarnationOfThird));
+        NodeSettings entry = overlay.settings(1);
+        PathRequest request = PathRequest.sign(
+                entry.credentials().identity(),
+                entry.overlay(),
+                List.of(nodes.get(2).id(), nodes.get(3).id()),
+                nodes.get(4).id(),
+                nonce);
+        try (Leg leg = legsOfSecond().passOn(request)) {
+            return LegTls.prove(leg, nodes.get(4).id(), true, entry.credentials(), entry.overlay(), "egoist-stream/3")
+                    .isConnected();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private Legs legsOfSecond() throws ReflectiveOperationException {
+        Field transport = Node.class.getDeclaredField("transport");
+        transport.setAccessible(true);
+        return ((NodeTransport) transport.get(nodes.get(2))).legs();
+    }
+
+    @Test
+    void aRelayCannotReplayARequestLaterOrAfterARestart() throws Exception {
+        startWithRelays();
+        long first = legsOfSecond().incarnation(nodes.get(3).id());
+        assertTrue(replay(4, first), "a clock that is behind");
+        assertFalse(replay(61, first));
+        overlay.crash(nodes.get(3));
+        start(3, NodeSettings.Hidden.FALSE);
+        relay(3, "all");
+        await("an echo", this::echoes);
+        assertFalse(replay(4, first));
+        assertTrue(replay(4, legsOfSecond().incarnation(nodes.get(3).id())));
     }
 
     @Test

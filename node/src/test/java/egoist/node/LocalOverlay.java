@@ -9,6 +9,7 @@ import egoist.node.view.Link;
 import egoist.node.view.Member;
 import egoist.node.view.NodeEvent;
 import egoist.node.view.NodeListener;
+import egoist.node.view.StreamAccess;
 import egoist.protocol.Environment;
 import egoist.protocol.PeerRecipe;
 import java.io.IOException;
@@ -52,6 +53,8 @@ final class LocalOverlay implements AutoCloseable {
     final List<String> log = Collections.synchronizedList(new ArrayList<>());
     private final Map<Endpoint, Integer> index = new ConcurrentHashMap<>();
     private final Map<Endpoint, Set<Endpoint>> cut = new ConcurrentHashMap<>();
+    final List<StreamAccess> accesses = new CopyOnWriteArrayList<>();
+
     private final Map<Integer, Identity> identities = new HashMap<>();
     volatile int[][] delaysMicros = new int[0][];
     /** The offset of each node's clock from the real time. */
@@ -246,6 +249,11 @@ final class LocalOverlay implements AutoCloseable {
             @Override
             public void decided(long micros) {
                 decisions.merge(name, 1, Integer::sum);
+            }
+
+            @Override
+            public void accessed(StreamAccess access) {
+                accesses.add(access);
             }
 
             @Override

@@ -110,14 +110,14 @@ class RelayedStreamsTest {
 
     @Test
     void streamsBeyondTheLimitOfARelayTakeAnotherRoute() throws Exception {
-        streams.follow(3, StreamRules.of("", "", "", "all", new StreamRules.Limits(100, 8, 100_000)));
+        streams.follow(3, StreamRules.of("", "", "", "all", new StreamRules.Limits(100, 2, 100_000)));
         connect();
         relay(4);
         for (int i = 0; i < 5; i++) {
             connect();
         }
         long limited = streamsOver(streams.node(3).id().toString());
-        assertTrue(limited >= 1 && limited <= 2, "one entry gets a quarter of 8 circuits, not " + limited);
+        assertTrue(limited >= 1 && limited <= 2, "the relay carries 2 circuits, not  " + limited);
 
         deny(3, 2);
         streams.overlay.await(

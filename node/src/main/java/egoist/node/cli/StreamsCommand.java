@@ -69,13 +69,15 @@ public final class StreamsCommand extends Reading {
         boolean relayed = one.has("relay");
         String from = one.path("fromName").asString("");
         String service = one.has("service") ? ":" + one.path("service").asInt() + protocol : "";
+        String way = (relayed ? "by " + RouteTexts.relays(one) : "direct")
+                + (one.path("inStream").asBoolean(false) ? ", over TCP" : "");
+        String why = one.path("why").valueStream().map(JsonNode::asString).collect(Collectors.joining(", "));
         columns.row(
                 one.path("number").asString(),
                 one.path("role").asString(),
                 from.isEmpty() ? one.path("from").asString() : from,
                 Texts.label(one.path("to")) + service,
-                (relayed ? "by " + RouteTexts.relays(one) : "direct")
-                        + (one.path("inStream").asBoolean(false) ? ", over TCP" : ""),
+                one.has("waiting") ? "waiting" : way,
                 Texts.duration(Duration.between(Instant.parse(one.path("since").asString()), Instant.now())
                         .toSeconds()),
                 Texts.bytes(one.path("sentBytes").asLong()),
@@ -84,6 +86,6 @@ public final class StreamsCommand extends Reading {
                 relayed && one.has("directMicros") ? Texts.micros(one.path("directMicros")) + " direct" : "",
                 one.has("loss") ? RouteTexts.loss(one.path("loss")) : "",
                 one.has("bytesPerSecond") ? RouteTexts.rate(one.path("bytesPerSecond")) : "",
-                one.path("why").valueStream().map(JsonNode::asString).collect(Collectors.joining(", ")));
+                one.path("waiting").asString(why));
     }
 }

@@ -4,9 +4,11 @@ import egoist.node.view.LostMember;
 import egoist.node.view.Member;
 import egoist.node.view.NodeView;
 import egoist.node.view.route.internal.MissingRoute;
+import egoist.node.view.route.internal.WaitingStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -57,8 +59,21 @@ final class ReachDocuments {
         return member == null ? "" : member.name();
     }
 
-    /** Adds the lost members, the latest former members and the seeds to a status. */
+    /** Adds the members for which streams or flows from this node wait, with the reason of the oldest. */
+    private static void waiting(ArrayNode array, List<WaitingStream> streams) {
+        streams.stream()
+                .filter(WaitingStream::startsHere)
+                .collect(Collectors.groupingBy(WaitingStream::id, LinkedHashMap::new, Collectors.toList()))
+                .forEach((id, all) -> array.addObject()
+                        .put("id", id)
+                        .put("name", all.get(0).name())
+                        .put("streams", all.size())
+                        .put("reason", all.get(0).reason()));
+    }
+
+    /** Adds the targets of waiting streams, the lost members, the latest former members and the seeds to a status. */
     static void contacts(ObjectNode document, NodeView view) {
+        waiting(document.putArray("waiting"), view.waitingStreams());
         List<LostMember> former = view.formerMembers();
         losses(document.putArray("lost"), view.lostMembers());
         losses(document.putArray("former"), former.subList(0, Math.min(former.size(), MAX_FORMER)));

@@ -9,8 +9,11 @@ import egoist.node.view.NodeView;
 import egoist.node.view.OverlayPicture;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,6 +31,8 @@ final class StreamDocuments {
         Carried carried = view.carriedWithPaths();
         ObjectNode document = Documents.document();
         MeasuredRouteDocuments measured = new MeasuredRouteDocuments(snapshot, carried.measured());
+        Map<Long, String> waiting = new HashMap<>();
+        view.waitingStreams().forEach(one -> waiting.put(one.number(), one.reason()));
         ArrayNode streams = document.putArray("streams");
         for (Carried.Stream one : carried.streams()) {
             ObjectNode stream = streams.addObject().put("number", one.number()).put("role", one.role());
@@ -37,6 +42,7 @@ final class StreamDocuments {
                 stream.put("service", one.service());
             }
             relay(stream, snapshot, one.relay());
+            waiting(stream, waiting.get(one.number()));
             stream.put("since", Instant.ofEpochMilli(one.sinceMillis()).toString())
                     .put("sentBytes", one.sentBytes())
                     .put("receivedBytes", one.receivedBytes());
@@ -52,6 +58,7 @@ final class StreamDocuments {
         for (CarriedFlows.Flow one : carried.flows().open()) {
             ObjectNode flow = flows.addObject();
             describeFlow(flow, snapshot, one);
+            waiting(flow, waiting.get(one.number()));
             if (one.role().equals("entry")) {
                 measured.summarize(flow, one.to(), one.relay(), !one.inStream(), one.pinned());
             }
@@ -70,6 +77,12 @@ final class StreamDocuments {
         }
         rules(document, view.streamRules());
         return document;
+    }
+
+    private static void waiting(ObjectNode node, @Nullable String reason) {
+        if (reason != null) {
+            node.put("waiting", reason);
+        }
     }
 
     private static void describeFlow(ObjectNode node, OverlayPicture snapshot, CarriedFlows.Flow flow) {

@@ -88,22 +88,20 @@ final class Carriers {
             EntryStream.Request request = new EntryStream.Request(exit, Carrier.SERVICE, numbers.nextLong(), route);
             EntryStream stream = core.call(() -> entries.open(request, end));
             end.socket.track(stream);
-            failure = failure(end.pump(stream), stream, request);
+            failure = failure(end.pump(stream), stream);
         } finally {
             carrier.closed(failure);
         }
     }
 
-    private @Nullable FlowFailure failure(Outcome outcome, EntryStream stream, EntryStream.Request request) {
+    private @Nullable FlowFailure failure(Outcome outcome, EntryStream stream) {
         Refusal refusal = stream.refusal();
         if (outcome == Outcome.REFUSED && refusal != null) {
-            StreamFailure why =
-                    StreamFailure.of(refusal, ground.label(request.exit()), Carrier.SERVICE, ground.selfName());
+            StreamFailure why = StreamFailure.of(
+                    refusal, ground.label(stream.request().exit()), Carrier.SERVICE, ground.selfName());
             return new FlowFailure(why.reason().label(), String.valueOf(why.getMessage()));
         }
-        return outcome == Outcome.UNREACHABLE
-                ? new FlowFailure("unreachable", pins.unreachable(request, stream.dialFailure()))
-                : null;
+        return outcome == Outcome.UNREACHABLE ? new FlowFailure("unreachable", pins.unreachable(stream)) : null;
     }
 
     /**

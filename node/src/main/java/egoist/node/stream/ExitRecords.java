@@ -7,7 +7,6 @@ import egoist.node.view.StreamAccess;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.List;
 
 /** Reports which member uses a service of this node: to the service by a PROXY header, and to the operator in the access log. */
 final class ExitRecords {
@@ -40,13 +39,13 @@ final class ExitRecords {
             long bytesFromService,
             long nanos,
             String outcome) {
-        List<GlobalId> relays = route.relays();
+
         ground.reporter()
                 .accessed(new StreamAccess(
                         entry.toString(),
                         names.name(entry),
                         service,
-                        relays.isEmpty() ? "" : ground.label(relays.get(relays.size() - 1)),
+                        ground.labels(route.relays()),
                         bytesToService,
                         bytesFromService,
                         Duration.ofNanos(nanos),

@@ -7,7 +7,6 @@ import egoist.node.stream.internal.ExitStream;
 import egoist.node.stream.internal.ExitStreams;
 import egoist.node.stream.internal.Outcome;
 import egoist.node.stream.internal.StreamMemory;
-import egoist.node.stream.path.internal.LinkPath;
 import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.rule.Exposure;
 import egoist.node.stream.way.Way;
@@ -23,6 +22,7 @@ import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -86,9 +86,8 @@ final class InboundCircuits {
     /** Serves a circuit until it ends. */
     void accept(Leg leg) {
         PathRequest path = leg.path();
-        StreamRoute route = path != null
-                ? new LinkPath(path.relays())
-                : leg.next().equals(leg.entry()) ? Way.DIRECT : new Way(leg.next());
+        StreamRoute route = Way.through(
+                path != null ? path.relays() : leg.next().equals(leg.entry()) ? List.of() : List.of(leg.next()));
         for (GlobalId relay : route.relays()) {
             if (overlay.excludes(relay) || (path != null && overlay.denies(relay))) {
                 registry.refused("excluded-relay", relay, ground.label(relay) + " is excluded as a relay");

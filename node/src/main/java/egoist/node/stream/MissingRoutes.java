@@ -1,6 +1,7 @@
 package egoist.node.stream;
 
 import egoist.node.identity.GlobalId;
+import egoist.node.stream.internal.EntryStreams;
 import egoist.node.stream.internal.RouteChecks;
 import egoist.node.stream.rule.Forward;
 import egoist.node.stream.rule.Target;
@@ -24,17 +25,20 @@ final class MissingRoutes {
     private final StreamRegistry registry;
     private final MemberNames names;
     private final CoreLock core;
+    private final EntryStreams entries;
     private final RouteChecks checks;
 
     private volatile Set<RouteChecks.Subject> subjects = Set.of();
     private long subjectsNanos;
 
-    MissingRoutes(StreamGround ground, StreamRegistry registry, MemberNames names, CoreLock core, RouteChecks checks) {
+    MissingRoutes(
+            StreamGround ground, StreamRegistry registry, MemberNames names, CoreLock core, EntryStreams entries) {
         this.ground = ground;
         this.registry = registry;
         this.names = names;
         this.core = core;
-        this.checks = checks;
+        this.entries = entries;
+        this.checks = entries.checks();
         this.subjectsNanos = ground.legs().nanos();
     }
 
@@ -44,7 +48,7 @@ final class MissingRoutes {
             subjectsNanos = ground.legs().nanos();
             subjects = registry.isLeaving() ? Set.of() : subjects();
         }
-        core.run(() -> checks.maintain(subjects));
+        core.run(() -> entries.check(subjects));
     }
 
     private Set<RouteChecks.Subject> subjects() {

@@ -3,7 +3,6 @@ package egoist.node.stream;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.internal.Overlay;
 import egoist.node.stream.path.internal.LinkGraph;
-import egoist.node.stream.path.internal.LinkPath;
 import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.way.RelayPauses;
 import egoist.node.stream.way.Way;
@@ -17,6 +16,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -173,8 +173,8 @@ final class NodeOverlay implements Overlay {
     }
 
     @Override
-    public void detourChanged(GlobalId exit, StreamRoute route) {
-        String why = route instanceof LinkPath ? ", because no shorter kind of route answers" : ", which works again";
+    public void detourChanged(GlobalId exit, StreamRoute route, boolean detour) {
+        String why = detour ? ", because no shorter kind of route answers" : ", which works again";
         core.defer(() -> report(exit, route, "streams take " + name(route) + why));
     }
 
@@ -212,19 +212,20 @@ final class NodeOverlay implements Overlay {
         Leg leg = null;
         SSLSocket tls;
         try {
-            if (route instanceof LinkPath) {
-                leg = ground.legs().callAlong(relays, exit);
-            } else if (route.isDirect()) {
+            if (route.isDirect()) {
                 leg = ground.legs().call(exit, Leg.Errand.CALL, ground.self());
-            } else {
+            } else if (relays.size() == 1 && !relaysOnPaths(relays.get(0))) { // version 0.13 or older
                 leg = ground.legs().call(relays.get(0), Leg.Errand.OPEN, exit);
+            } else {
+                leg = ground.legs().callAlong(relays, exit);
             }
             tls = new CircuitHandshake(ground).toExit(leg, exit);
         } catch (IOException | InterruptedException | RuntimeException e) {
             if (leg != null) {
                 leg.close();
             }
-            DialFailure failure = classify(e instanceof IOException io ? io : new IOException(e), route, leg == null);
+            DialFailure failure =
+                    classify(e instanceof IOException io ? io : new IOException(e), exit, route, leg == null);
             core.run(() -> callback.failed(failure));
             return;
         }
@@ -243,7 +244,7 @@ final class NodeOverlay implements Overlay {
      *
      * @param first whether the first member of the route could not be reached
      */
-    private DialFailure classify(IOException e, StreamRoute route, boolean first) {
+    private DialFailure classify(IOException e, GlobalId exit, StreamRoute route, boolean first) {
         LegRefused refusal = LegRefused.among(e);
         LegRefused.Reason refused = refusal == null ? null : refusal.reason();
         RelayPauses.Cause pause = refused == null
@@ -256,22 +257,27 @@ final class NodeOverlay implements Overlay {
         DialFailure.Kind kind = Legs.isNotListening(e)
                 ? DialFailure.Kind.NOT_LISTENING
                 : Legs.willRepeat(e) ? DialFailure.Kind.REJECTED : DialFailure.Kind.TRANSIENT;
-        GlobalId named = refusal == null ? null : refusal.member();
-        if (named == null || refused == null) {
-            boolean byFirst = !route.isDirect() && (first || pause != RelayPauses.Cause.NO_WAY);
+        List<GlobalId> relays = route.relays();
+        if (refusal == null || relays.isEmpty()) {
             return new DialFailure(
-                    kind,
-                    pause,
-                    String.valueOf(e.getMessage()),
-                    byFirst ? route.relays().get(0) : null);
+                    kind, pause, String.valueOf(e.getMessage()), first && !relays.isEmpty() ? relays.get(0) : null);
         }
-        String text = "on the path via " + ground.labels(route.relays()) + ", " + ground.label(named)
-                + switch (refused) {
-                    case BUSY -> " is leaving, or has reached limits.relayed";
+        // Version 0.13 and older name no member.
+        GlobalId named = Objects.requireNonNullElse(
+                refusal.member(), refused == LegRefused.Reason.NO_WAY ? exit : relays.get(0));
+        String cause = ground.label(named)
+                + switch (refusal.reason()) {
+                    case BUSY -> " has reached limits.relayed";
                     case NO_WAY -> " does not answer";
                     case NOT_RELAYING -> " does not relay for this node";
                     case EXCLUDED -> " is excluded by the exit";
                 };
+        if (refused == LegRefused.Reason.BUSY) {
+            registry.limits().reached("the relay " + cause + ", and refuses circuits of this node");
+        }
+        String text = relays.equals(List.of(named))
+                ? "the relay " + cause
+                : "on the path via " + ground.labels(relays) + ", " + cause;
         return new DialFailure(
                 refused == LegRefused.Reason.EXCLUDED ? DialFailure.Kind.EXCLUDED : kind, pause, text, named);
     }

@@ -303,6 +303,11 @@ final class OutboundStreams {
         }
     }
 
+    /** Describes why a stream has no route. The caller must not hold the {@link CoreLock}. */
+    String whyNoRoute(EntryStream stream) {
+        return rejection.get().orElseGet(() -> pins.unreachable(stream));
+    }
+
     /** Resets a client's connection. Has no effect if the connection is already closed. */
     static void abort(Socket socket) {
         SocketApplication.close(socket, false);
@@ -324,7 +329,8 @@ final class OutboundStreams {
         }
         StreamRegistry.Line line = registry.begin(StreamRegistry.Role.ENTRY, exit, to.service(), from);
         if (line == null) {
-            throw new StreamFailure(StreamFailure.Reason.BUSY, "this node has reached its limit of streams");
+            throw new StreamFailure(
+                    StreamFailure.Reason.BUSY, "this node has reached its limit of streams (limits.streams)");
         }
         if (request.pinned() != null) {
             line.pin();
@@ -339,6 +345,9 @@ final class OutboundStreams {
         Refusal refusal = client.stream().refusal();
         if (outcome == Outcome.REFUSED && refusal != null) {
             client.attempt.result.answered(to);
+            if (refusal.reason() == Refusal.Reason.BUSY) {
+                registry.limits().reached(label + " has reached limits.streams, and refuses streams of this node");
+            }
             throw StreamFailure.of(refusal, label, to.service(), ground.selfName());
         }
         if (outcome == Outcome.UNREACHABLE) {
@@ -349,11 +358,8 @@ final class OutboundStreams {
                         StreamFailure.Reason.ANOTHER_MEMBER, label + " does not answer; " + advice.get());
             }
             throw new StreamFailure(
-                    StreamFailure.Reason.UNREACHABLE,
-                    rejection
-                            .get()
-                            .orElseGet(() ->
-                                    pins.unreachable(request, client.stream().dialFailure())));
+                    client.stream().isRefusedAtLimit() ? StreamFailure.Reason.BUSY : StreamFailure.Reason.UNREACHABLE,
+                    whyNoRoute(client.stream()));
         }
         if (outcome == Outcome.LOST || outcome == Outcome.DENIED) {
             String reason = line.route().isDirect() ? "exit-lost" : "relay-lost";

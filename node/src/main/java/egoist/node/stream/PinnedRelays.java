@@ -6,6 +6,7 @@ import egoist.node.stream.path.internal.LinkPath;
 import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.rule.Forward;
 import egoist.node.stream.way.Way;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** Resolves the route that {@code via} or {@code overlay} names. A pinned route is never replaced by another, so failures must be clear. */
@@ -54,15 +55,24 @@ final class PinnedRelays {
     }
 
     /** Describes why a stream has found no route, with the last failure of an attempt. */
-    String unreachable(EntryStream.Request request, String lastFailure) {
-        StreamRoute pinned = request.pinned();
-        GlobalId exit = request.exit();
-        if (pinned instanceof LinkPath || (pinned == null && ground.isApartThoughOpen(exit))) {
+    String unreachable(EntryStream stream) {
+        StreamRoute pinned = stream.request().pinned();
+        GlobalId exit = stream.request().exit();
+        String lastFailure = stream.dialFailure();
+        List<GlobalId> ruledOut =
+                stream.route().relays().stream().filter(excluded).toList();
+        if (stream.isRefusedAtLimit()) {
+            return ground.label(exit) + ": " + lastFailure;
+        }
+        if (!ruledOut.isEmpty()) {
+            return ground.label(exit) + ": links.exclude rules out " + ground.labels(ruledOut) + ", and no other route "
+                    + (pinned == null ? "answers" : "is allowed");
+        }
+        if (LinkPath.SHORTEST.equals(pinned) || (pinned == null && ground.isApartThoughOpen(exit))) {
             return ground.label(exit) + ": " + lastFailure + missing.clause(exit);
         }
-        GlobalId relay = pinned instanceof Way way ? way.relay() : null;
-        return relay == null
-                ? ground.unreachable(request.exit(), request.directOnly(), lastFailure)
-                : ground.label(request.exit()) + " via " + ground.label(relay) + ": " + lastFailure;
+        return pinned == null || pinned.isDirect()
+                ? ground.unreachable(exit, pinned != null, lastFailure)
+                : ground.label(exit) + " via " + ground.labels(pinned.relays()) + ": " + lastFailure;
     }
 }

@@ -64,7 +64,7 @@ public final class StreamFailure extends IOException {
                                 ? NameAdvice.refused(member, self)
                                 : member + " does not expose " + service + " to " + self);
             case SERVICE_DOWN -> new StreamFailure(Reason.SERVICE_DOWN, member + ": " + refusal.text());
-            case BUSY -> new StreamFailure(Reason.BUSY, member + " has reached its limit of streams");
+            case BUSY -> new StreamFailure(Reason.BUSY, member + " has reached its limit of streams (limits.streams)");
             case LEAVING -> new StreamFailure(Reason.LEAVING, member + " is leaving");
             case REPEATED, OTHER ->
                 new StreamFailure(

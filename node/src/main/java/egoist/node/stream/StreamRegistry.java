@@ -31,6 +31,7 @@ final class StreamRegistry {
 
     private final StreamGround ground;
     private final int capacity;
+    private final ReachedLimits limits;
     private final AtomicLong numbers = new AtomicLong();
     private final Set<Line> open = ConcurrentHashMap.newKeySet();
 
@@ -51,6 +52,7 @@ final class StreamRegistry {
     StreamRegistry(StreamGround ground, int capacity) {
         this.ground = ground;
         this.capacity = capacity;
+        this.limits = new ReachedLimits(ground);
     }
 
     /** The role of this node in a stream. */
@@ -129,6 +131,11 @@ final class StreamRegistry {
             return now == null ? Way.DIRECT : now.route();
         }
 
+        @Nullable
+        StreamEnd stream() {
+            return stream;
+        }
+
         long sent() {
             StreamEnd now = stream;
             return now == null ? 0 : now.sentBytes();
@@ -153,6 +160,10 @@ final class StreamRegistry {
         return Math.min(capacity, rules.limits().streams());
     }
 
+    ReachedLimits limits() {
+        return limits;
+    }
+
     boolean isLeaving() {
         return leaving;
     }
@@ -167,6 +178,8 @@ final class StreamRegistry {
         Line line = new Line(number(), role, peer, service, from);
         synchronized (open) {
             if (open.size() >= maxStreams()) {
+                limits.reached(
+                        "this node refuses streams, because it has reached limits.streams (" + maxStreams() + ")");
                 return null;
             }
             open.add(line);

@@ -2,8 +2,8 @@ package egoist.node.stream;
 
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.flow.internal.Carrier;
+import egoist.node.stream.internal.EntryStream;
 import egoist.node.stream.internal.EntryStreams;
-import egoist.node.stream.path.internal.LinkPath;
 import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.relay.Relay;
 import egoist.node.stream.way.Way;
@@ -11,6 +11,7 @@ import egoist.node.stream.way.WayChoice;
 import egoist.node.stream.way.internal.Transport;
 import egoist.node.view.Carried;
 import egoist.node.view.CarriedFlows;
+import egoist.node.view.route.internal.WaitingStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,11 +19,14 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Takes snapshots of a node's streams and routes for the API. */
 final class StreamSnapshots {
+    private final StreamGround ground;
     private final String self;
     private final LongSupplier clock;
     private final StreamRegistry registry;
@@ -31,6 +35,7 @@ final class StreamSnapshots {
     private final Relay relay;
 
     StreamSnapshots(StreamGround ground, StreamRegistry registry, CoreLock core, EntryStreams entries, Relay relay) {
+        this.ground = ground;
         this.self = ground.self().toString();
         this.clock = ground.legs()::nanos;
         this.registry = registry;
@@ -73,7 +78,7 @@ final class StreamSnapshots {
         });
         List<Carried.Failure> failures = registry.failures();
         List<Carried.Way> inUse = new ArrayList<>();
-        Map<GlobalId, LinkPath> detours = core.call(entries::detours);
+        Map<GlobalId, StreamRoute> detours = core.call(entries::detours);
         core.call(entries::choices).forEach((exit, choice) -> inUse.add(route(exit, choice, detours.get(exit))));
         return new Carried(
                 streams,
@@ -82,6 +87,22 @@ final class StreamSnapshots {
                 sums,
                 flows,
                 MeasuredRoutes.of(entries.ranking().report(clock.getAsLong()), detours));
+    }
+
+    /** Returns the streams without a route. */
+    Stream<WaitingStream> waiting(Function<EntryStream, String> whyNoRoute) {
+        List<StreamRegistry.Line> lines = registry.open();
+        core.run(() ->
+                lines.removeIf(line -> line.stream() == null || !line.stream().isWaiting()));
+        return lines.stream()
+                .map(line -> new WaitingStream(
+                        line.number(),
+                        line.role() == StreamRegistry.Role.ENTRY,
+                        line.peer().toString(),
+                        ground.name(line.peer()),
+                        line.stream() instanceof EntryStream entry
+                                ? whyNoRoute.apply(entry)
+                                : ground.label(line.peer()) + " has not resumed it"));
     }
 
     private Carried.Stream stream(StreamRegistry.Line line) {
@@ -100,7 +121,7 @@ final class StreamSnapshots {
                 line.isPinned());
     }
 
-    private Carried.Way route(GlobalId exit, WayChoice choice, @Nullable LinkPath detour) {
+    private Carried.Way route(GlobalId exit, WayChoice choice, @Nullable StreamRoute detour) {
         StreamRoute current = detour == null ? choice.current() : detour;
         Map<String, Long> beside = new TreeMap<>();
         for (Way other : choice.inOrder()) {

@@ -8,7 +8,7 @@ import egoist.node.stream.internal.EntryStreams;
 import egoist.node.stream.internal.Outcome;
 import egoist.node.stream.internal.StreamMemory;
 import egoist.node.stream.path.internal.LinkGraph;
-import egoist.node.stream.path.internal.LinkPath;
+import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.relay.Relay;
 import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.Forward;
@@ -25,6 +25,7 @@ import egoist.node.view.NodeProblem;
 import egoist.node.view.RouteTestPlan;
 import egoist.node.view.RouteTestResult;
 import egoist.node.view.route.internal.MissingRoute;
+import egoist.node.view.route.internal.WaitingStream;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.util.HashMap;
@@ -121,7 +122,7 @@ public final class Streams implements AutoCloseable {
         this.overlay = new NodeOverlay(ground, registry, core, writers, excluded, links);
         this.entries = new EntryStreams(overlay, memory);
         this.relay = new Relay(ground.legs(), ground.threads(), new Permission(), registry::number);
-        this.missing = new MissingRoutes(ground, registry, names, core, entries.checks());
+        this.missing = new MissingRoutes(ground, registry, names, core, entries);
         PinnedRelays pins = new PinnedRelays(ground, names, excluded, missing);
         this.udp = new UdpForwards(
                 ground,
@@ -156,6 +157,11 @@ public final class Streams implements AutoCloseable {
 
         @Override
         public void refused(GlobalId entry, LegRefused.Reason reason) {
+            if (reason == LegRefused.Reason.BUSY) {
+                registry.limits()
+                        .reached("this node refuses to relay more circuits, because it has reached limits.relayed ("
+                                + registry.rules().limits().relayed() + ")");
+            }
             registry.refused(
                     "relay-" + reason.name().toLowerCase(Locale.ROOT).replace('_', '-'),
                     entry,
@@ -197,6 +203,7 @@ public final class Streams implements AutoCloseable {
         advertise();
         if (!isNeeded()) {
             endStreams(Outcome.RULE_GONE);
+            registry.limits().clear();
             closeCircuits();
         }
     }
@@ -334,6 +341,7 @@ public final class Streams implements AutoCloseable {
         proxy.maintain();
         bindNames();
         missing.maintain();
+        registry.limits().report();
         outbound.failHopeless();
         inbound.enforceRules();
         relay.lookAfter();
@@ -365,7 +373,7 @@ public final class Streams implements AutoCloseable {
 
     /** Returns the route of new streams to that member: {@code direct}, or {@code by n7}. */
     public String wayTo(GlobalId member) {
-        LinkPath detour = core.call(entries::detours).get(member);
+        StreamRoute detour = core.call(entries::detours).get(member);
         if (detour != null) {
             return "by " + ground.labels(detour.relays());
         }
@@ -382,6 +390,17 @@ public final class Streams implements AutoCloseable {
     /** Returns the same with the ids of all relays of a path, separated by spaces. */
     public Carried nowWithPaths() {
         return snapshots.now(udp.snapshot());
+    }
+
+    /**
+     * Returns the streams and UDP flows that wait for a route.
+     *
+     * @hidden
+     */
+    @Internal
+    public List<WaitingStream> waiting() {
+        return Stream.concat(snapshots.waiting(outbound::whyNoRoute), udp.waiting().stream())
+                .toList();
     }
 
     /** Returns the members with {@link Member.Reach#NO_RELAY} for each that needs a relay and has none. */

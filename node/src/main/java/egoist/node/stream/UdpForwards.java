@@ -25,6 +25,7 @@ import egoist.node.view.NodeEvent;
 import egoist.node.view.RouteTestPlan;
 import egoist.node.view.RouteTestResult;
 import egoist.node.view.StreamAccess;
+import egoist.node.view.route.internal.WaitingStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -200,6 +201,10 @@ final class UdpForwards {
             throw new FlowFailure("busy", "this node cannot open a socket for the test");
         }
         return flows.test(member, plan);
+    }
+
+    List<WaitingStream> waiting() {
+        return flows.waiting();
     }
 
     /** Returns the flows. Listing many of them holds up their datagrams, and one request for metrics asks many times. */

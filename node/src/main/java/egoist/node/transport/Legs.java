@@ -10,6 +10,7 @@ import egoist.node.transport.internal.TokenBucket;
 import egoist.node.transport.internal.admission.Membership;
 import egoist.node.transport.internal.call.CallRequests;
 import egoist.node.transport.internal.frame.PathRequest;
+import egoist.node.transport.internal.frame.PathStamp;
 import egoist.node.transport.internal.frame.ProbeRecord;
 import egoist.node.transport.internal.link.HandshakeFailures;
 import egoist.node.transport.internal.link.LegSocket;
@@ -39,6 +40,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +101,8 @@ public final class Legs {
     private final SentRates sent;
     private final int tag;
     private final SecureRandom nonces = new SecureRandom();
+    private final AtomicInteger pathRequests = new AtomicInteger(nonces.nextInt());
+    private final long startNanos;
     private final Semaphore largeBuffers = new Semaphore(LARGE_BUFFERS);
     private final Semaphore pending = new Semaphore(PENDING);
     private final SeenNumbers seen;
@@ -146,6 +150,7 @@ public final class Legs {
         this.sent = new SentRates(context.clock()::nanos);
         this.datagrams = new DatagramPort(context);
         this.keys = keys;
+        this.startNanos = context.clock().nanos();
         this.seen = new SeenNumbers(Duration.ofHours(1), context.clock()::nanos);
         this.own = own;
         this.membership = membership;
@@ -384,11 +389,26 @@ public final class Legs {
                 || !path.isSignedBy(entry.publicKey(), context.settings().overlay())) {
             throw new IOException("a path that no member has signed");
         }
-        if (!seen.isNew(path.entry(), path.nonce())) {
-            throw new IOException("a repeated request for a path");
+        if (!isRecent(path) || !seen.isNew(path.entry(), path.nonce())) {
+            throw new IOException("a repeated or outdated request for a path");
         }
         sightings.seen(path.entry());
         return path;
+    }
+
+    /** Only a relay that gets the request from another needs to ask. At the exit, a replay fails in TLS. */
+    private boolean isRecent(PathRequest path) {
+        KnownNode self = context.directory().self();
+        int position = path.relays().indexOf(self.id());
+        return position < 1
+                || !reach.stampsPaths(path.entry())
+                || PathStamp.isRecent(
+                        path.nonce(),
+                        position,
+                        path.relays().size(),
+                        Arrays.hashCode(self.probeKey()),
+                        context.clock().comparedMillis(),
+                        TimeUnit.NANOSECONDS.toMillis(nanos() - startNanos));
     }
 
     /**
@@ -427,8 +447,11 @@ public final class Legs {
     /** Opens the first connection of a circuit through those relays, like {@link #call}. */
     public Leg callAlong(List<GlobalId> relays, GlobalId exit) throws IOException, InterruptedException {
         NodeSettings settings = context.settings();
-        return passOn(PathRequest.sign(
-                settings.credentials().identity(), settings.overlay(), relays, exit, nonces.nextLong()));
+        long nonce = PathStamp.of(
+                context.clock().comparedMillis(),
+                pathRequests.incrementAndGet(),
+                relays.stream().map(this::incarnation).toList());
+        return passOn(PathRequest.sign(settings.credentials().identity(), settings.overlay(), relays, exit, nonce));
     }
 
     /** Opens the connection to the next member of a path. An exit of version 0.13 takes it for that of a single relay. */

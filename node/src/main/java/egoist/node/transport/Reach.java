@@ -85,6 +85,11 @@ public final class Reach {
         return version(member).matches("0\\.([0-9]|1[0-3])\\b.*");
     }
 
+    /** Returns whether the member runs a version from 0.15 on, whose requests for paths state their time. */
+    boolean stampsPaths(GlobalId member) {
+        return !version(member).matches("|0\\.([0-9]|1[0-4])\\b.*");
+    }
+
     /** Returns the open members to which a hidden member keeps connections; empty for an open member. */
     public List<GlobalId> vias(GlobalId member) {
         KnownNode node = directory.record(member);

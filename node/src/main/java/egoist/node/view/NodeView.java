@@ -8,6 +8,7 @@ import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.Topics;
 import egoist.node.view.route.internal.MissingRoute;
+import egoist.node.view.route.internal.WaitingStream;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.util.List;
@@ -89,6 +90,16 @@ public interface NodeView {
      */
     @Internal
     default List<MissingRoute> missingRoutes() {
+        return List.of();
+    }
+
+    /**
+     * Returns the streams and UDP flows that wait for a route.
+     *
+     * @hidden
+     */
+    @Internal
+    default List<WaitingStream> waitingStreams() {
         return List.of();
     }
 

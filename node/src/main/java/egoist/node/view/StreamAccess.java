@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param id id of the member that opened the stream
  * @param name that member's name, or empty
  * @param service the number that the member asked for
- * @param relay name of the last relay, or empty for the direct route
+ * @param relay names of the relays from the member on, separated by commas, or empty for the direct route
  * @param bytesToService bytes that the member sent
  * @param bytesFromService bytes that the service sent
  * @param duration time from the request to the end
@@ -38,7 +38,7 @@ public record StreamAccess(
         this(id, name, service, relay, bytesToService, bytesFromService, duration, outcome, false);
     }
 
-    /** Returns {@code direct}, or {@code via} and the relay. */
+    /** Returns {@code direct}, or {@code via} and the relays. */
     public String route() {
         return relay.isEmpty() ? "direct" : "via " + relay;
     }

@@ -25,6 +25,7 @@ import egoist.node.view.RouteTestResult;
 import egoist.node.view.Seed;
 import egoist.node.view.Traffic;
 import egoist.node.view.route.internal.MissingRoute;
+import egoist.node.view.route.internal.WaitingStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -135,6 +136,11 @@ public final class LeavingView implements NodeView {
     @Override
     public Carried carriedWithPaths() {
         return node.carriedWithPaths();
+    }
+
+    @Override
+    public List<WaitingStream> waitingStreams() {
+        return node.waitingStreams();
     }
 
     @Override

@@ -58,6 +58,14 @@ public final class ReachNotes {
                     status.path("withoutPath").valueStream().toList(),
                     "port forwards that end with 'overlay' cannot reach %s; %s"));
         }
+        for (JsonNode member : status.path("waiting")) {
+            int count = member.path("streams").asInt();
+            warnings.add("%s for a route to %s (%s)"
+                    .formatted(
+                            count == 1 ? "1 stream or flow waits" : count + " streams or flows wait",
+                            names(List.of(member)),
+                            member.path("reason").asString()));
+        }
         return warnings;
     }
 

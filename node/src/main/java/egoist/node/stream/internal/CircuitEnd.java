@@ -288,14 +288,14 @@ public final class CircuitEnd {
     }
 
     /**
-     * Sends keep-alives. Closes the circuit if one of its relays is on the deny list or, when the circuit carries no stream,
+     * Sends keep-alives. Closes the circuit if one of its relays is excluded or on the deny list or, when the circuit carries no stream,
      * if the other node is on the deny list or silent.
      */
     void maintain(long now) {
         // If the other node is on the deny list, a circuit with a stream is not closed here. The stream aborts itself
         // and needs the circuit to tell that node.
         boolean denied = (attachment == null && overlay.denies(peer))
-                || route.relays().stream().anyMatch(overlay::denies);
+                || route.relays().stream().anyMatch(relay -> overlay.denies(relay) || overlay.excludes(relay));
         if (denied || (attachment == null && now - heardNanos > IDLE_TIMEOUT_NANOS)) {
             close();
         } else if (inUse && !writing && now - sentNanos >= KEEP_ALIVE_NANOS) {

@@ -60,7 +60,7 @@ final class CircuitPool implements CircuitEnd.Owner {
 
     /** A request for a circuit. */
     interface Waiter {
-        /** Receives the requested circuit and must attach it to a stream. The circuit may already have broken. */
+        /** Receives the requested circuit and must attach it to a stream or close it. The circuit may already have broken. */
         void granted(CircuitEnd circuit);
 
         void failed(StreamRoute route, Overlay.DialFailure failure);

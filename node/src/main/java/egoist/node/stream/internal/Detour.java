@@ -1,34 +1,30 @@
 package egoist.node.stream.internal;
 
 import egoist.node.identity.GlobalId;
-import egoist.node.stream.path.internal.LinkPath;
 import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.way.Way;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of the streams to one exit that take a {@link LinkPath} because no other route answered. While they do, the
+ * The state of the streams to one exit that take a path over the links because no other route answered. While they do, the
  * direct route and the single relays are tried in the background. The first one that works is the <em>shortcut</em>, to
  * which the streams return.
  */
 final class Detour {
+    /** The first pause between attempts through relays. It doubles after each round, because each costs its relay a dial. */
     private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Each attempt through a relay costs that relay a dial, so the pause doubles after each round, up to this. */
-    private static final long MAX_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-    private @Nullable LinkPath path;
+    private @Nullable StreamRoute path;
     private @Nullable Way shortcut;
-    private long pauseNanos = FIRST_PAUSE_NANOS;
-    private long triedNanos;
-    private int turn;
+    private RouteAttempts attempts = new RouteAttempts(List.of(), 0);
 
     /** Returns the path that new streams take, or null if they need none. */
     @Nullable
-    LinkPath path() {
+    StreamRoute path() {
         return path;
     }
 
@@ -39,11 +35,9 @@ final class Detour {
     }
 
     /** Records that a stream has taken a path. Returns whether it is another than before. */
-    boolean take(LinkPath taken, long now) {
+    boolean take(StreamRoute taken, long now) {
         if (path == null) {
-            pauseNanos = FIRST_PAUSE_NANOS;
-            triedNanos = now;
-            turn = 0;
+            attempts = new RouteAttempts(List.of(), now + FIRST_PAUSE_NANOS);
         }
         boolean changed = !taken.equals(path);
         path = taken;
@@ -65,17 +59,20 @@ final class Detour {
 
     /** Tries the next of the relays if that is due. */
     void tryRelay(GlobalId exit, Supplier<List<Way>> relays, CircuitPool pool, long now) {
-        if (now - triedNanos < pauseNanos) {
+        if (!attempts.isDue(now)) {
             return;
         }
-        triedNanos = now;
         List<Way> all = relays.get();
-        if (turn < all.size()) {
-            pool.measure(exit, all.get(turn));
+        if (!attempts.routes().equals(Set.copyOf(all))) {
+            attempts = new RouteAttempts(
+                    all.stream()
+                            .map(route -> new RouteAttempts.Try(route, FIRST_PAUSE_NANOS))
+                            .toList(),
+                    now);
         }
-        if (++turn >= all.size()) {
-            turn = 0;
-            pauseNanos = Math.min(MAX_PAUSE_NANOS, 2 * pauseNanos);
+        StreamRoute next = attempts.next(now, false);
+        if (next != null) {
+            pool.measure(exit, next);
         }
     }
 }

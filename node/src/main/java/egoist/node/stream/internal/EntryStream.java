@@ -4,6 +4,7 @@ import egoist.node.identity.GlobalId;
 import egoist.node.stream.circuit.Refusal;
 import egoist.node.stream.path.internal.LinkPath;
 import egoist.node.stream.path.internal.StreamRoute;
+import egoist.node.stream.way.RelayPauses;
 import egoist.node.stream.way.Way;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -21,6 +22,10 @@ public final class EntryStream extends StreamEnd {
     /** The timeout for moving a stream to a faster route while its current route still works. */
     private static final long OPTIONAL_MOVE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** The time after which a new stream is shown as waiting for a route. */
+    private static final long OPENING_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final String NO_ANSWER = "no answer";
     private static final long MIN_FETCH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final EntryStreams table;
@@ -50,7 +55,10 @@ public final class EntryStream extends StreamEnd {
     private long fetchPauseNanos;
     private boolean droppedBacklog;
     private @Nullable Refusal refusal;
-    private String dialFailure = "no answer";
+    private volatile String dialFailure = NO_ANSWER;
+
+    /** Whether {@link #dialFailure} is a relay's refusal at its limit. */
+    private volatile boolean atLimit;
 
     /**
      * An application's request for a stream.
@@ -78,7 +86,7 @@ public final class EntryStream extends StreamEnd {
         OPEN,
         /** A new route is needed because the current one is lost or silent. */
         RECOVER,
-        /** A new route is needed because the current relay is leaving or was excluded. */
+        /** A new route is needed because a relay is leaving, or an older exit has excluded it. */
         LEAVE,
         /** The current route works, but another may be faster. */
         PREFER,
@@ -115,7 +123,7 @@ public final class EntryStream extends StreamEnd {
             search = running;
         }
         running.advance(now);
-        if (!open && running.isExhausted() && attachments.isEmpty()) {
+        if (!open && (running.isExhausted() || (atLimit && running.hasAllFailed())) && attachments.isEmpty()) {
             finish(Outcome.UNREACHABLE);
         }
     }
@@ -125,6 +133,12 @@ public final class EntryStream extends StreamEnd {
         long now = overlay.nanos();
         Purpose needed = neededSearch(now);
         return (needed == Purpose.OPEN || needed == Purpose.RECOVER) && now - heardNanos > nanos;
+    }
+
+    /** A new stream counts too, unless the exit is known to be connecting to the service. */
+    @Override
+    public boolean isWaiting() {
+        return super.isWaiting() || (!open && isStalled(OPENING_NANOS) && overlay.nanos() - connectingUntilNanos >= 0);
     }
 
     /** Ends the stream as if its wait for a route had timed out. */
@@ -239,8 +253,11 @@ public final class EntryStream extends StreamEnd {
     }
 
     void dialFailed(StreamRoute route, Overlay.DialFailure failure) {
-        if (!route.isDirect() || !overlay.needsRelay(peer)) { // between hidden nodes, a relay's failure explains more
+        // A limit explains more than the failures of other routes, and between hidden nodes a relay's failure does.
+        boolean limit = failure.relayPause() == RelayPauses.Cause.BUSY;
+        if (limit || (!atLimit && (!route.isDirect() || !overlay.needsRelay(peer)))) {
             dialFailure = failure.text();
+            atLimit = limit;
         }
         // A firewall may refuse in the exit's place. If the exit has really stopped, its links end within seconds.
         boolean exitStopped = route.isDirect()
@@ -254,7 +271,7 @@ public final class EntryStream extends StreamEnd {
         }
     }
 
-    Request request() {
+    public Request request() {
         return request;
     }
 
@@ -274,14 +291,14 @@ public final class EntryStream extends StreamEnd {
      * because the exit keeps only a few of a stream's circuits.
      */
     void steer(Way route, long now) {
-        if (request.pinned() == null && route() instanceof Way) {
+        if (request.pinned() == null && selector.offered(route()).isPresent()) {
             prefer(route, now);
         }
     }
 
     /** Keeps a stream that is pinned to the links on their best path, and ends the detour of any other. */
     private void followLinks(long now) {
-        if (open && resumable && (followsLinks() || route() instanceof LinkPath)) {
+        if (open && resumable && (followsLinks() || selector.offered(route()).isEmpty())) {
             selector.markCarrying(peer, route(), followsLinks(), now);
             StreamRoute next = selector.successor(peer, followsLinks());
             if (next != null) {
@@ -388,9 +405,9 @@ public final class EntryStream extends StreamEnd {
         if (search != null) {
             search.succeeded(winner.circuit.route(), selector);
         }
-        if (request.pinned() == null) {
-            selector.took(peer, winner.circuit.route());
-        }
+        selector.answered(peer, winner.circuit.route(), request.pinned() != null);
+        atLimit = false;
+        dialFailure = NO_ANSWER;
         stopSearch();
         purpose = Purpose.NONE;
         markOpen();
@@ -432,10 +449,10 @@ public final class EntryStream extends StreamEnd {
     void detached(Attachment closed, boolean wasCurrent) {
         long now = overlay.nanos();
         connectingUntilNanos = now;
-        if (wasCurrent && !droppedBacklog) {
+        if (wasCurrent && !droppedBacklog && selector.isAllowed(peer, route())) {
             selector.broke(peer, closed.circuit.route());
         } else if (!closed.chosen && search != null) {
-            dialFailure = "the connection broke";
+            dialFailure = atLimit ? dialFailure : "the connection broke";
             search.circuitBroke(closed.circuit.route());
         }
         if (!open) {
@@ -487,6 +504,11 @@ public final class EntryStream extends StreamEnd {
     /** Returns the refusal that the service's node sent, if the stream's outcome is {@link Outcome#REFUSED}. */
     public @Nullable Refusal refusal() {
         return refusal;
+    }
+
+    /** Returns whether a relay has refused the stream because it relays as many circuits as it may. */
+    public boolean isRefusedAtLimit() {
+        return atLimit;
     }
 
     /** Returns why the last attempt to reach the service's node failed. */

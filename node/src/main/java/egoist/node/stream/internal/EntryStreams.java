@@ -1,7 +1,7 @@
 package egoist.node.stream.internal;
 
 import egoist.node.identity.GlobalId;
-import egoist.node.stream.path.internal.LinkPath;
+import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.way.Way;
 import egoist.node.stream.way.WayChoice;
 import egoist.node.stream.way.internal.RouteRanking;
@@ -35,6 +35,7 @@ public final class EntryStreams {
     public EntryStream open(EntryStream.Request request, Application client) {
         EntryStream stream = new EntryStream(this, overlay, memory, request, client);
         streams.add(stream);
+        selector.markInUse(request.exit(), overlay.nanos());
         steering.add(stream, overlay.nanos());
         stream.updateSearch(overlay.nanos());
         return stream;
@@ -75,8 +76,13 @@ public final class EntryStreams {
     }
 
     /** Returns the path that new streams take to each node that no other route reaches. */
-    public Map<GlobalId, LinkPath> detours() {
+    public Map<GlobalId, StreamRoute> detours() {
         return selector.detours();
+    }
+
+    /** Advances the checks of the routes to those members. */
+    public void check(Set<RouteChecks.Subject> subjects) {
+        checks().maintain(subjects, pool);
     }
 
     public RouteChecks checks() {
@@ -103,6 +109,6 @@ public final class EntryStreams {
 
     public void closeCircuits() {
         pool.closeAll();
-        checks().close();
+        check(Set.of());
     }
 }

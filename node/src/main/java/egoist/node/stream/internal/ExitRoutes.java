@@ -2,7 +2,6 @@ package egoist.node.stream.internal;
 
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.path.internal.StreamRoute;
-import egoist.node.stream.way.RelayPauses;
 import egoist.node.stream.way.WayChoice;
 import egoist.node.stream.way.internal.RouteRanking;
 import java.util.HashMap;
@@ -19,8 +18,6 @@ final class ExitRoutes {
 
     /** The routes over the links that have carried a stream since the latest tick. */
     final Set<StreamRoute> carrying = new LinkedHashSet<>();
-    /** The relays that the destination's operator has excluded. */
-    final RelayPauses excluded = new RelayPauses();
 
     final RelaySums sums;
     final ExitRoundTrips roundTrips;
@@ -33,10 +30,10 @@ final class ExitRoutes {
     /** Whether bulk streams have looked for other routes since the latest tick. */
     boolean searching;
 
-    ExitRoutes(Overlay overlay, RouteRanking ranking, GlobalId id) {
+    ExitRoutes(Overlay overlay, RouteRanking ranking, RouteFailures failures, GlobalId id) {
         usedNanos = overlay.nanos();
         activeNanos = usedNanos - RouteProbing.ACTIVE_NANOS;
-        interactive = new InteractiveRoute(overlay, ranking, id);
+        interactive = new InteractiveRoute(overlay, ranking, failures, id);
         choice = interactive.wayChoice();
         sums = new RelaySums(overlay, id);
         roundTrips = new ExitRoundTrips(overlay, id, usedNanos);

@@ -2,7 +2,6 @@ package egoist.node.stream.internal;
 
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.circuit.Refusal;
-import egoist.node.stream.way.Way;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +24,7 @@ public final class ExitStream extends StreamEnd {
     private final long number;
     private long incarnation;
     private long generation;
-    private boolean moveRequested;
+
     private boolean probeDue;
     private long probeNanos;
 
@@ -85,7 +84,7 @@ public final class ExitStream extends StreamEnd {
         started(from, body);
         if (offered > generation) { // two route changes in quick succession may arrive in reverse order
             generation = offered;
-            moveRequested = false;
+
             probeDue = false;
             incarnation = overlay.incarnation(peer);
             moveTo(from, generation);
@@ -100,7 +99,7 @@ public final class ExitStream extends StreamEnd {
         // Check whether the client's node is running only if it was heard recently. After a silence it may have
         // changed its address, and another machine may refuse connections to the old one. So may a firewall,
         // or a machine with the same private address, if this node cannot connect to the client's node anyway.
-        boolean mayAnswer = route().isDirect() || (route() instanceof Way && !overlay.cannotConnect(peer));
+        boolean mayAnswer = route().isDirect() || (route().relays().size() == 1 && !overlay.cannotConnect(peer));
         if (wasCurrent && mayAnswer && now - heardNanos < SILENCE_NANOS) {
             probeDue = true;
             probeNanos = now + (route().isDirect() ? PROBE_DIRECT_NANOS : PROBE_RELAYED_NANOS);
@@ -110,18 +109,10 @@ public final class ExitStream extends StreamEnd {
     @Override
     void maintain(long now) {
         super.maintain(now);
-        if (finished) {
+        if (finished || current != null) {
             return;
         }
-        if (current != null) {
-            for (GlobalId relay : route().relays()) {
-                if (resumable && open && !moveRequested && overlay.excludes(relay) && current != null) {
-                    moveRequested = true;
-                    current.circuit.send(
-                            Output.of(FrameType.MOVE, route() instanceof Way ? new byte[0] : relay.bytes()));
-                }
-            }
-        } else if (overlay.incarnation(peer) != incarnation) {
+        if (overlay.incarnation(peer) != incarnation) {
             entryStopped();
         } else if (probeDue && now - probeNanos >= 0 && !overlay.links().isLinkedToOthers(peer)) {
             probeDue = false;

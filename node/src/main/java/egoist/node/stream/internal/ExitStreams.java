@@ -139,7 +139,7 @@ public final class ExitStreams {
         limitIdleCircuits();
     }
 
-    /** Closes idle circuits over excluded relays, and the least recently used ones beyond the limits. */
+    /** Closes the least recently used idle circuits beyond the limits. */
     private void limitIdleCircuits() {
         List<CircuitEnd> idle = new ArrayList<>(circuits);
         idle.removeIf(CircuitEnd::isAttached);
@@ -148,9 +148,7 @@ public final class ExitStreams {
         int room = Math.max(0, memory.capacity() - streams.size()) + MIN_IDLE;
         Map<GlobalId, Integer> counts = new LinkedHashMap<>();
         for (CircuitEnd circuit : idle) {
-            boolean excluded =
-                    !circuit.isInUse() && circuit.route().relays().stream().anyMatch(overlay::excludes);
-            if (excluded || counts.merge(circuit.peer(), 1, Integer::sum) > perMember || room-- <= 0) {
+            if (counts.merge(circuit.peer(), 1, Integer::sum) > perMember || room-- <= 0) {
                 circuit.close();
             }
         }

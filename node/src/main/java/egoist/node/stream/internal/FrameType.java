@@ -40,7 +40,7 @@ public enum FrameType {
     /** The sender has both sent and received {@link #END}, so the stream is complete at its end. */
     DONE,
     /**
-     * The service's node asks the client's node to move the stream to a route without this circuit's last relay, or
+     * Up to Egoist 0.14, the service's node asks the client's node to move the stream to a route without this circuit's last relay, or
      * without the relay whose id is the body.
      */
     MOVE;

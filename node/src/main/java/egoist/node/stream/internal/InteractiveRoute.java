@@ -1,7 +1,7 @@
 package egoist.node.stream.internal;
 
 import egoist.node.identity.GlobalId;
-import egoist.node.stream.way.RelayPauses;
+import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.way.Way;
 import egoist.node.stream.way.WayChoice;
 import egoist.node.stream.way.internal.Choice;
@@ -32,11 +32,8 @@ final class InteractiveRoute {
     private final RouteRanking ranking;
     private final GlobalId exit;
     private final WayChoice ways = new WayChoice();
-    /**
-     * The relays whose measured route to this destination is longer than the reported round-trip times predict. The
-     * destination may have reported wrong times, so these relays remain candidates for other destinations.
-     */
-    private final RelayPauses longer = new RelayPauses();
+    private final RouteFailures failures;
+
     /** The routes that were left because of loss. They get few samples afterwards, which must not clear them. */
     private final Set<Way> leftForLoss = new HashSet<>();
 
@@ -45,7 +42,8 @@ final class InteractiveRoute {
     private long loadedNanos;
     private boolean onlyBulk;
 
-    InteractiveRoute(Overlay overlay, RouteRanking ranking, GlobalId exit) {
+    InteractiveRoute(Overlay overlay, RouteRanking ranking, RouteFailures failures, GlobalId exit) {
+        this.failures = failures;
         this.overlay = overlay;
         this.ranking = ranking;
         this.exit = exit;
@@ -88,8 +86,8 @@ final class InteractiveRoute {
 
     /** Returns the relay to measure in addition to the route in use, or null. */
     @Nullable
-    GlobalId candidate(Predicate<GlobalId> permitted, long now) {
-        return ways.candidate(relay -> !longer.isPaused(relay, now) && permitted.test(relay));
+    GlobalId candidate(Predicate<GlobalId> permitted) {
+        return ways.candidate(relay -> !failures.has(RouteFailures.Kind.LONGER, relay, exit) && permitted.test(relay));
     }
 
     private long delay(Way route, long roundTripNanos) {
@@ -109,7 +107,8 @@ final class InteractiveRoute {
         ranking.recordRoundTrip(exit, route, Transport.TCP, nanos, now);
         WayChoice.Outcome outcome = ways.measured(route, delay(route, nanos), now);
         if (outcome == WayChoice.Outcome.BROKEN_PROMISE && route.relay() != null) {
-            longer.pause(route.relay(), RelayPauses.Cause.LONGER_THAN_PROMISED, now);
+            // The exit may have reported wrong times, so the relay remains a candidate for others.
+            failures.add(RouteFailures.Kind.LONGER, route.relay(), exit);
         } else if (outcome == WayChoice.Outcome.CHANGED) {
             boolean lossy = ranking.isLossy(exit, choice.route(), Transport.TCP);
             changed(lossy ? Choice.Reason.LOSS : Choice.Reason.ROUND_TRIP, now);
@@ -137,9 +136,8 @@ final class InteractiveRoute {
     }
 
     /** Records that a route does not answer. */
-    void failed(Way route, long now) {
-        ranking.recordFailure(exit, route, Transport.TCP);
-        if (ways.failed(route, now) == WayChoice.Outcome.CHANGED) {
+    void failed(StreamRoute route, long now) {
+        if (route instanceof Way way && ways.failed(way, now) == WayChoice.Outcome.CHANGED) {
             changed(Choice.Reason.FAILOVER, now);
         }
     }

@@ -3,8 +3,8 @@ package egoist.node.stream.internal;
 import static egoist.node.stream.path.internal.LinkGraph.FORBIDDEN;
 
 import egoist.node.identity.GlobalId;
+import egoist.node.stream.internal.RouteFailures.Kind;
 import egoist.node.stream.path.internal.LinkGraph;
-import egoist.node.stream.path.internal.LinkPath;
 import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.way.RelayPauses;
 import egoist.node.stream.way.Way;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -23,10 +22,6 @@ import java.util.stream.Stream;
  * that has just restarted is the only one.
  */
 final class LinkRoutes {
-    /** How long a failed link is avoided. If it is really gone, the announcements show that soon. */
-    private static final long SUSPECT_NANOS = TimeUnit.SECONDS.toNanos(15);
-
-    private static final long REFUSED_NANOS = TimeUnit.MINUTES.toNanos(2);
     private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     // Each penalty outweighs a whole path of the one before it.
@@ -35,27 +30,15 @@ final class LinkRoutes {
     private static final long REFUSES = 100 * SUSPECT;
 
     private final Overlay overlay;
-    private final BiPredicate<GlobalId, GlobalId> excludedByExit;
-
-    /** The time of each link's latest failure. */
-    private final Map<Step, Long> suspects = new HashMap<>();
-
-    /** The time at which each member last answered that it does not relay for this node. */
-    private final Map<GlobalId, Long> refusals = new HashMap<>();
-
+    private final RouteFailures failures;
     private final Map<GlobalId, List<StreamRoute>> found = new HashMap<>();
     private long foundNanos;
 
     private record Step(GlobalId from, GlobalId to) {}
 
-    /**
-     * Creates the search.
-     *
-     * @param excludedByExit tests whether an exit has excluded a relay
-     */
-    LinkRoutes(Overlay overlay, BiPredicate<GlobalId, GlobalId> excludedByExit) {
+    LinkRoutes(Overlay overlay, RouteFailures failures) {
         this.overlay = overlay;
-        this.excludedByExit = excludedByExit;
+        this.failures = failures;
         this.foundNanos = overlay.nanos();
     }
 
@@ -65,15 +48,13 @@ final class LinkRoutes {
         if (now - foundNanos >= CACHE_NANOS) {
             foundNanos = now;
             found.clear();
-            suspects.values().removeIf(failed -> now - failed > SUSPECT_NANOS);
-            refusals.values().removeIf(refused -> now - refused > REFUSED_NANOS);
         }
         return found.computeIfAbsent(
                 exit,
                 key -> search(exit, List.of(), FORBIDDEN)
                         .map(best -> Stream.concat(Stream.of(best), search(exit, steps(best, exit), FORBIDDEN).stream())
                                 .distinct()
-                                .map(relays -> route(exit, relays))
+                                .map(Way::through)
                                 .toList())
                         .orElse(List.of()));
     }
@@ -92,10 +73,12 @@ final class LinkRoutes {
                     : relays == 1 && to.equals(exit)
                             ? penalty(exit, from, true, notRelaying)
                             : members.computeIfAbsent(from, key -> penalty(exit, from, false, notRelaying));
-            Step step = new Step(from, to);
+
             return relay == FORBIDDEN
                     ? FORBIDDEN
-                    : relay + (suspects.containsKey(step) ? SUSPECT : 0) + (shared.contains(step) ? SHARED : 0);
+                    : relay
+                            + (failures.has(Kind.LINK, from, to) ? SUSPECT : 0)
+                            + (shared.contains(new Step(from, to)) ? SHARED : 0);
         });
     }
 
@@ -103,26 +86,20 @@ final class LinkRoutes {
         if (isBarred(exit, relay)) {
             return FORBIDDEN;
         }
-        if (!overlay.relaysOnPaths(relay) && !(alone && isSingleRelay(exit, relay))) {
+        if (!relays(exit, relay, alone)) {
             return notRelaying;
         }
-        return refusals.containsKey(relay) ? REFUSES : 0;
+        return failures.has(Kind.REFUSED, relay) ? REFUSES : 0;
     }
 
     private boolean isBarred(GlobalId exit, GlobalId relay) {
-        return overlay.denies(relay) || overlay.excludes(relay) || excludedByExit.test(exit, relay);
+        return overlay.denies(relay) || overlay.excludes(relay) || failures.has(Kind.EXCLUDED, relay, exit);
     }
 
-    /** Returns whether a member offers to be the only relay of a route, which needs no knowledge of paths. */
-    private boolean isSingleRelay(GlobalId exit, GlobalId relay) {
-        return overlay.relayRate(relay) > 0 && overlay.relayReaches(relay, exit);
-    }
-
-    private StreamRoute route(GlobalId exit, List<GlobalId> relays) {
-        if (relays.isEmpty()) {
-            return Way.DIRECT;
-        }
-        return relays.size() == 1 && isSingleRelay(exit, relays.get(0)) ? new Way(relays.get(0)) : new LinkPath(relays);
+    /** Returns whether a member offers to relay. Older versions do so only as a route's single relay. */
+    private boolean relays(GlobalId exit, GlobalId relay, boolean alone) {
+        return overlay.relaysOnPaths(relay)
+                || (alone && overlay.relayRate(relay) > 0 && overlay.relayReaches(relay, exit));
     }
 
     private List<Step> steps(List<GlobalId> relays, GlobalId exit) {
@@ -140,12 +117,7 @@ final class LinkRoutes {
     boolean isAllowed(GlobalId exit, StreamRoute route) {
         return route.relays().stream()
                 .allMatch(relay -> !isBarred(exit, relay)
-                        && (route instanceof LinkPath ? overlay.relaysOnPaths(relay) : isSingleRelay(exit, relay)));
-    }
-
-    /** Returns whether a relay of that route has lately answered that it does not relay for this node. */
-    boolean isRefused(StreamRoute route) {
-        return route.relays().stream().anyMatch(refusals::containsKey);
+                        && relays(exit, relay, route.relays().size() == 1));
     }
 
     /** Returns the path that needs the fewest changes to members; without relays if no change would give a path. */
@@ -160,9 +132,14 @@ final class LinkRoutes {
 
     /** Records that a circuit was established. */
     void worked(GlobalId exit, StreamRoute route) {
-        boolean wasSuspect = suspects.keySet().removeAll(steps(route.relays(), exit));
-        boolean wasRefused = refusals.keySet().removeAll(route.relays());
-        if (wasSuspect || wasRefused) {
+        boolean changed = false;
+        for (Step step : steps(route.relays(), exit)) {
+            changed |= failures.remove(Kind.LINK, step.from, step.to);
+        }
+        for (GlobalId relay : route.relays()) {
+            changed |= failures.remove(Kind.REFUSED, relay);
+        }
+        if (changed) {
             found.clear();
         }
     }
@@ -171,7 +148,9 @@ final class LinkRoutes {
     void failed(GlobalId exit, StreamRoute route, Overlay.DialFailure failure) {
         GlobalId cause = failure.cause();
         if (cause != null && failure.relayPause() == RelayPauses.Cause.NOT_RELAYING) {
-            refusals.put(cause, overlay.nanos());
+            failures.add(Kind.REFUSED, cause);
+        } else if (cause != null && failure.kind() == Overlay.DialFailure.Kind.EXCLUDED) {
+            failures.add(Kind.EXCLUDED, cause, exit);
         } else if (cause == null) {
             suspect(exit, route);
         } else {
@@ -191,7 +170,7 @@ final class LinkRoutes {
         LinkGraph links = overlay.links();
         // A route that leaves the links may have failed where it does so.
         if (steps.stream().allMatch(step -> links.partners(step.from).contains(step.to))) {
-            steps.forEach(step -> suspects.put(step, overlay.nanos()));
+            steps.forEach(step -> failures.add(Kind.LINK, step.from, step.to));
             found.clear();
         }
     }

@@ -81,7 +81,7 @@ public interface Overlay {
     void routeChanged(GlobalId exit, Choice choice, long roundTripNanos, long directNanos);
 
     /** Reports that new streams to an exit take a path over the links, or have found a shorter kind of route again. */
-    default void detourChanged(GlobalId exit, StreamRoute route) {}
+    default void detourChanged(GlobalId exit, StreamRoute route, boolean detour) {}
 
     /** Reports that a class of bulk streams takes a route that carried more in a trial, in bytes per second. */
     default void bulkRouteChanged(GlobalId exit, TrafficClass traffic, Way route, double rate, double previousRate) {}

@@ -3,12 +3,14 @@ package egoist.node.stream.internal;
 import egoist.node.stream.path.internal.StreamRoute;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order in which one stream tries the routes to its destination. If a route does not answer in time, the next is
+ * The schedule by which a stream, a check or a detour tries the routes to a destination. If a route does not answer in time, the next is
  * tried in parallel. After that, each route is retried with growing pauses, because a first handshake may fail on a
  * busy machine.
  */
@@ -16,10 +18,17 @@ final class RouteAttempts {
     /** Shortest time before a route is tried again. */
     private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long MAX_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** The number of routes that may be added to the first ones. */
+    private static final int MAX_ADDED = 10;
+
+    private final Set<StreamRoute> listed = new HashSet<>();
     private final Deque<Try> fresh;
     private final Deque<Try> tried = new ArrayDeque<>();
     private long nextNanos;
     private long timeoutNanos;
+    private int added;
 
     /**
      * A route to try.
@@ -36,6 +45,7 @@ final class RouteAttempts {
     RouteAttempts(List<Try> routes, long nowNanos) {
         this.fresh = new ArrayDeque<>(routes);
         this.nextNanos = nowNanos;
+        routes.forEach(one -> listed.add(one.route));
     }
 
     /**
@@ -45,7 +55,7 @@ final class RouteAttempts {
      */
     @Nullable
     StreamRoute next(long nowNanos, boolean idle) {
-        boolean due = nowNanos - nextNanos >= 0;
+        boolean due = isDue(nowNanos);
         Try next = due || idle ? fresh.poll() : null;
         next = next == null && due ? tried.poll() : next;
         if (next == null) {
@@ -55,8 +65,22 @@ final class RouteAttempts {
         timeoutNanos = fresh.isEmpty() ? Math.max(timeout, AGAIN_NANOS) : timeout;
         restartTimeout(nowNanos);
         exclude(next.route);
-        tried.addLast(new Try(next.route, Math.max(2 * timeout, AGAIN_NANOS)));
+        tried.addLast(new Try(next.route, Math.min(MAX_PAUSE_NANOS, Math.max(2 * timeout, AGAIN_NANOS))));
         return next.route;
+    }
+
+    /** Returns whether the latest attempt has had its time. */
+    boolean isDue(long nowNanos) {
+        return nowNanos - nextNanos >= 0;
+    }
+
+    boolean hasUntried() {
+        return !fresh.isEmpty();
+    }
+
+    /** Returns all routes that were listed or added. */
+    Set<StreamRoute> routes() {
+        return listed;
     }
 
     /** Restarts the timeout of the latest attempt, because its connection has only now been established. */
@@ -73,9 +97,12 @@ final class RouteAttempts {
         fresh.addFirst(new Try(route, AGAIN_NANOS));
     }
 
-    /** Adds a route after those that have not been tried yet. */
+    /** Adds a route after those that have not been tried yet, unless it is known. */
     void add(Try attempt) {
-        fresh.addLast(attempt);
+        if (added < MAX_ADDED && listed.add(attempt.route)) {
+            added++;
+            fresh.addLast(attempt);
+        }
     }
 
     /** Removes a route that would fail again. */

@@ -1,11 +1,9 @@
 package egoist.node.stream.internal;
 
 import egoist.node.identity.GlobalId;
-import egoist.node.stream.path.internal.LinkPath;
 import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.way.Way;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,14 +22,13 @@ public final class RouteChecks {
 
     private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(20);
-    private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private static final int MAX_RELAYS = 4;
-    private static final int MAX_ATTEMPTS = 10;
 
     private final Overlay overlay;
     private final RouteSelector selector;
     private final LinkRoutes paths;
-    private final CircuitPool pool;
+    private final RouteFailures failures;
     private final Map<Subject, Check> checks = new HashMap<>();
 
     /**
@@ -49,7 +46,9 @@ public final class RouteChecks {
     public record Repair(List<GlobalId> relays, List<GlobalId> missing) {}
 
     private static final class Check {
-        private final Set<StreamRoute> failed = new HashSet<>();
+        /** The current round, or null before its first attempt. */
+        private @Nullable RouteAttempts attempts;
+
         private @Nullable StreamRoute trying;
         private @Nullable StreamRoute working;
 
@@ -60,38 +59,19 @@ public final class RouteChecks {
         private long sinceNanos;
     }
 
-    RouteChecks(Overlay overlay, RouteSelector selector) {
+    RouteChecks(Overlay overlay, RouteSelector selector, LinkRoutes paths, RouteFailures failures) {
         this.overlay = overlay;
         this.selector = selector;
-        this.paths = selector.paths();
-        this.pool = new CircuitPool(overlay, new Results());
-    }
-
-    private final class Results implements CircuitPool.Listener {
-        @Override
-        public void connected(GlobalId exit, StreamRoute route) {
-            // Only an answer shows that the exit has admitted this node.
-        }
-
-        @Override
-        public void measured(GlobalId exit, StreamRoute route, long roundTripNanos) {
-            paths.worked(exit, route);
-            worked(exit, route);
-        }
-
-        @Override
-        public void dialFailed(GlobalId exit, StreamRoute route, Overlay.DialFailure failure) {
-            selector.learn(exit, route, failure);
-            failed(exit, route);
-        }
+        this.paths = paths;
+        this.failures = failures;
     }
 
     private Stream<Check> checksOf(GlobalId exit, StreamRoute route) {
-        Stream<Boolean> pins = checks.containsKey(new Subject(exit, true))
-                        && (route instanceof LinkPath || paths.to(exit).contains(route))
-                ? Stream.of(false, true)
-                : Stream.of(false);
-        return pins.flatMap(pinned -> Stream.ofNullable(checks.get(new Subject(exit, pinned))));
+        return Stream.of(false, true)
+                .flatMap(pinned -> Stream.ofNullable(checks.get(new Subject(exit, pinned)))
+                        .filter(check -> !pinned
+                                || route.equals(check.trying)
+                                || paths.to(exit).contains(route)));
     }
 
     /** Records that a circuit of a check or a stream has reached the exit. */
@@ -101,7 +81,7 @@ public final class RouteChecks {
             check.trying = null;
             check.hopeless = false;
             check.sinceNanos = overlay.nanos();
-            check.failed.clear();
+            check.attempts = null;
         });
     }
 
@@ -117,40 +97,38 @@ public final class RouteChecks {
     }
 
     /** Advances the checks of the members of port forwards, and forgets the others. */
-    public void maintain(Set<Subject> subjects) {
+    void maintain(Set<Subject> subjects, CircuitPool pool) {
         long now = overlay.nanos();
-        pool.maintain(now);
+
         checks.keySet().retainAll(subjects);
         for (Subject subject : subjects) {
             if (subject.pinned || overlay.cannotConnect(subject.exit)) {
-                advance(subject, checks.computeIfAbsent(subject, key -> new Check()), now);
+                advance(subject, checks.computeIfAbsent(subject, key -> new Check()), pool, now);
             } else {
                 checks.remove(subject);
             }
         }
-        // An exit would report a circuit that closes at the end of its handshake as a failure.
-        if (checks.values().stream().allMatch(check -> check.trying == null && now - check.sinceNanos > LINGER_NANOS)) {
-            pool.closeAll();
-        }
     }
 
-    private void advance(Subject subject, Check check, long now) {
+    private void advance(Subject subject, Check check, CircuitPool pool, long now) {
         long age = now - check.sinceNanos;
-        if ((check.trying != null && age < ANSWER_NANOS)
-                || (check.working != null && age < VALID_NANOS && paths.isAllowed(subject.exit, check.working))) {
+        if (check.working != null && age < VALID_NANOS && paths.isAllowed(subject.exit, check.working)) {
             return;
         }
-        if (check.hopeless && check.trying == null && age >= REPEAT_NANOS) {
-            check.failed.clear();
-        }
         check.working = null;
-        check.trying = Stream.concat(
-                        paths.to(subject.exit).stream(), subject.pinned ? Stream.empty() : relays(subject.exit))
-                .filter(route -> !check.failed.contains(route) && check.failed.size() < MAX_ATTEMPTS)
-                .findFirst()
-                .orElse(null);
+        RouteAttempts attempts = check.attempts;
+        if (attempts == null || (check.hopeless && age >= REPEAT_NANOS && !attempts.hasUntried())) {
+            attempts = new RouteAttempts(List.of(), now);
+            check.attempts = attempts;
+        }
+        if (check.trying != null && !attempts.isDue(now)) {
+            return;
+        }
+        Stream.concat(paths.to(subject.exit).stream(), subject.pinned ? Stream.empty() : relays(subject.exit))
+                .map(route -> new RouteAttempts.Try(route, ANSWER_NANOS))
+                .forEach(attempts::add);
+        check.trying = attempts.hasUntried() ? attempts.next(now, true) : null;
         if (check.trying != null) {
-            check.failed.add(check.trying); // until it answers
             check.sinceNanos = now;
             pool.measure(subject.exit, check.trying);
         } else if (!check.hopeless) {
@@ -173,20 +151,15 @@ public final class RouteChecks {
         if (!subject.pinned) {
             boolean hidden = overlay.needsRelay(exit); // every open member is taken to reach a hidden one
             if (selector.reachableRelays(exit).stream()
-                    .anyMatch(route -> !paths.isRefused(route)
+                    .anyMatch(route -> !failures.isRefused(route)
                             && (hidden || overlay.links().partners(exit).contains(route.relay())))) {
                 return true;
             }
         }
-        return paths.to(exit).stream().anyMatch(route -> !paths.isRefused(route));
+        return paths.to(exit).stream().anyMatch(route -> !failures.isRefused(route));
     }
 
     public Repair repair(GlobalId exit) {
         return paths.repair(exit);
-    }
-
-    void close() {
-        checks.clear();
-        pool.closeAll();
     }
 }

@@ -54,7 +54,7 @@ final class RouteProbing {
             predictRoundTrips(id, exit, now);
         }
         exit.searching = false;
-        GlobalId candidate = exit.interactive.candidate(relay -> selector.isPreferable(id, new Way(relay), now), now);
+        GlobalId candidate = exit.interactive.candidate(relay -> selector.isPreferable(id, new Way(relay)));
         Way loaded = exit.interactive
                 .loadedRoute(now)
                 .filter(route -> selector.isAllowed(id, route))
@@ -80,7 +80,7 @@ final class RouteProbing {
     private void chooseRelay(GlobalId id, ExitRoutes exit, long now) {
         exit.sums.ask(
                 selector.relaysByDistance(id).stream()
-                        .filter(relay -> selector.isPreferable(id, new Way(relay), now))
+                        .filter(relay -> selector.isPreferable(id, new Way(relay)))
                         .toList(),
                 now);
         Map<GlobalId, Long> sums = exit.sums.nanos();
@@ -88,8 +88,8 @@ final class RouteProbing {
         if (!exit.choice.current().isDirect() || exit.sums.isWaiting(now)) {
             return;
         }
-        selector.relayedRoutes(id, now).stream()
-                .filter(route -> !selector.isPaused(route, now))
+        selector.relayedRoutes(id).stream()
+                .filter(route -> selector.isPreferable(id, route))
                 .findFirst()
                 .ifPresent(best -> {
                     exit.interactive.adopt(best, sums.getOrDefault(best.relay(), -1L), now);

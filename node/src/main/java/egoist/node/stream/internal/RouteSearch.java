@@ -1,6 +1,5 @@
 package egoist.node.stream.internal;
 
-import egoist.node.stream.path.internal.LinkPath;
 import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.way.RelayPauses;
 import java.util.HashMap;
@@ -24,9 +23,6 @@ final class RouteSearch implements CircuitPool.Waiter {
 
     private static final int MAX_IMMEDIATE_RETRIES = 4;
 
-    /** The number of paths that may be added until the list of routes is renewed. */
-    private static final int MAX_FURTHER_PATHS = 8;
-
     private final EntryStream stream;
     private final CircuitPool pool;
     private final Supplier<List<RouteAttempts.Try>> routes;
@@ -38,9 +34,9 @@ final class RouteSearch implements CircuitPool.Waiter {
     private final Map<StreamRoute, Long> suspectNanos = new HashMap<>();
 
     private final Set<StreamRoute> unanswered = new HashSet<>();
-    private final Set<StreamRoute> listed = new HashSet<>();
+    private final Set<StreamRoute> failed = new HashSet<>();
     private RouteAttempts attempts;
-    private int furtherPaths;
+
     private @Nullable StreamRoute first;
     private long renewedNanos;
     private int immediateRetries;
@@ -49,47 +45,34 @@ final class RouteSearch implements CircuitPool.Waiter {
     /**
      * Starts a search for a circuit.
      *
-     * @param failed a route that has just been lost, or null
+     * @param lost a route that has just been lost, or null
      */
     RouteSearch(
             EntryStream stream,
             CircuitPool pool,
             Supplier<List<RouteAttempts.Try>> routes,
-            @Nullable StreamRoute failed,
+            @Nullable StreamRoute lost,
             long now) {
         this.stream = stream;
         this.pool = pool;
         this.routes = routes;
-        this.attempts = list(now);
+        this.attempts = new RouteAttempts(routes.get(), now);
         this.renewedNanos = now;
-        if (failed != null) {
-            suspectNanos.put(failed, now);
+        if (lost != null) {
+            suspectNanos.put(lost, now);
         }
-    }
-
-    private RouteAttempts list(long now) {
-        List<RouteAttempts.Try> all = routes.get();
-        furtherPaths = 0;
-        listed.clear();
-        all.forEach(one -> listed.add(one.route()));
-        return new RouteAttempts(all, now);
     }
 
     /** Starts the attempts that are due. */
     void advance(long now) {
         if (now - renewedNanos >= (attempts.isEmpty() && stream.open ? RETRY_NANOS : RENEW_NANOS)) {
-            attempts = list(now);
+            attempts = new RouteAttempts(routes.get(), now);
             renewedNanos = now;
         }
         // A failure or a change of links may have led to other paths.
-        for (RouteAttempts.Try path : stream.paths()) {
-            if (furtherPaths < MAX_FURTHER_PATHS && listed.add(path.route())) {
-                furtherPaths++;
-                attempts.add(path);
-            }
-        }
+        stream.paths().forEach(attempts::add);
         StreamRoute route = cancelled ? null : attempts.next(now, isIdle());
-        if (route == null || !requested.add(route)) {
+        if (route == null || isRuledOut(route) || !requested.add(route)) {
             return;
         }
         first = first == null ? route : first;
@@ -98,6 +81,15 @@ final class RouteSearch implements CircuitPool.Waiter {
             unanswered.add(route);
         }
         pool.request(stream.peer, route, this, suspect);
+    }
+
+    /** Drops a route if a rule has changed since it was listed or dialled. */
+    private boolean isRuledOut(StreamRoute route) {
+        boolean ruledOut = route.relays().stream().anyMatch(stream.overlay::excludes);
+        if (ruledOut) {
+            attempts.exclude(route);
+        }
+        return ruledOut;
     }
 
     private boolean isIdle() {
@@ -109,9 +101,20 @@ final class RouteSearch implements CircuitPool.Waiter {
         return attempts.isEmpty() && requested.isEmpty();
     }
 
+    /** Returns whether each route has failed at least once, except the direct one if that is known not to work. */
+    boolean hasAllFailed() {
+        return attempts.routes().stream()
+                .allMatch(route ->
+                        failed.contains(route) || (route.isDirect() && stream.overlay.cannotConnect(stream.peer)));
+    }
+
     @Override
     public void granted(CircuitEnd circuit) {
         requested.remove(circuit.route());
+        if (isRuledOut(circuit.route())) {
+            circuit.close();
+            return;
+        }
         attempts.restartTimeout(stream.overlay.nanos());
         stream.ask(circuit);
     }
@@ -119,8 +122,8 @@ final class RouteSearch implements CircuitPool.Waiter {
     @Override
     public void failed(StreamRoute route, Overlay.DialFailure failure) {
         requested.remove(route);
-        boolean mayReturn =
-                stream.open && route instanceof LinkPath && failure.relayPause() == RelayPauses.Cause.NO_WAY;
+        failed.add(route);
+        boolean mayReturn = stream.open && !route.isDirect() && failure.relayPause() == RelayPauses.Cause.NO_WAY;
         if (failure.kind() != Overlay.DialFailure.Kind.TRANSIENT && !mayReturn) {
             attempts.exclude(route);
         }

@@ -1,9 +1,7 @@
 package egoist.node.stream.internal;
 
 import egoist.node.identity.GlobalId;
-import egoist.node.stream.path.internal.LinkPath;
 import egoist.node.stream.path.internal.StreamRoute;
-import egoist.node.stream.way.RelayPauses;
 import egoist.node.stream.way.Way;
 import egoist.node.stream.way.WayChoice;
 import egoist.node.stream.way.internal.RouteRanking;
@@ -12,10 +10,10 @@ import egoist.node.stream.way.internal.TrafficClass;
 import egoist.node.stream.way.internal.Transport;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -51,13 +49,10 @@ final class RouteSelector implements CircuitPool.Listener {
 
     private final Overlay overlay;
     private final RouteRanking ranking;
-    private final RelayPauses pauses = new RelayPauses();
+    private final RouteFailures failures;
     private final LinkRoutes paths;
     private final RouteChecks checks;
     private final RouteProbing probing;
-    /** The time of each relayed route's last failure, kept for as long as its relay is being avoided. */
-    private final Map<Way, Long> failedNanos = new HashMap<>();
-
     private final Map<GlobalId, ExitRoutes> exits = new TreeMap<>();
 
     /**
@@ -68,15 +63,10 @@ final class RouteSelector implements CircuitPool.Listener {
     RouteSelector(Overlay overlay, RouteRanking ranking, BiConsumer<GlobalId, Way> adopted) {
         this.ranking = ranking;
         this.overlay = overlay;
-        this.paths = new LinkRoutes(
-                overlay,
-                (id, relay) -> exits.containsKey(id) && exit(id).excluded.isPaused(relay, overlay.nanos()));
-        this.checks = new RouteChecks(overlay, this);
+        this.failures = new RouteFailures(overlay::nanos);
+        this.paths = new LinkRoutes(overlay, failures);
+        this.checks = new RouteChecks(overlay, this, paths, failures);
         this.probing = new RouteProbing(overlay, ranking, this, adopted);
-    }
-
-    LinkRoutes paths() {
-        return paths;
     }
 
     RouteChecks checks() {
@@ -84,7 +74,7 @@ final class RouteSelector implements CircuitPool.Listener {
     }
 
     private ExitRoutes exit(GlobalId id) {
-        return exits.computeIfAbsent(id, key -> new ExitRoutes(overlay, ranking, id));
+        return exits.computeIfAbsent(id, key -> new ExitRoutes(overlay, ranking, failures, id));
     }
 
     void markActive(GlobalId exit, long now) {
@@ -98,7 +88,7 @@ final class RouteSelector implements CircuitPool.Listener {
     /** Returns the routes to try, and before them the given one unless it is null or has failed recently. */
     List<RouteAttempts.Try> routes(GlobalId id, @Nullable Way first) {
         List<RouteAttempts.Try> usual = routes(id);
-        if (first == null || !isPreferable(id, first, overlay.nanos())) {
+        if (first == null || !isPreferable(id, first)) {
             return usual;
         }
         return Stream.concat(
@@ -116,11 +106,11 @@ final class RouteSelector implements CircuitPool.Listener {
         long now = overlay.nanos();
         markInUse(id, now);
         markActive(id, now);
-        List<Way> ways = ways(id, now);
+        List<Way> ways = ways(id);
         long before = exit(id).detour.path() != null
                 ? 0
                 : ways.stream()
-                        .takeWhile(route -> !isPaused(route, now))
+                        .takeWhile(route -> !failures.isPaused(id, route))
                         .limit(ROUTES_BEFORE_PATHS)
                         .count();
         List<StreamRoute> overLinks = paths.to(id);
@@ -134,16 +124,16 @@ final class RouteSelector implements CircuitPool.Listener {
                 .toList();
     }
 
-    private List<Way> ways(GlobalId id, long now) {
+    private List<Way> ways(GlobalId id) {
         if (overlay.cannotConnect(id)) {
             // The direct route comes last, because it will probably fail again.
-            return Stream.concat(relayedRoutes(id, now).stream(), Stream.of(Way.DIRECT))
+            return Stream.concat(relayedRoutes(id).stream(), Stream.of(Way.DIRECT))
                     .toList();
         }
         Set<Way> order = new LinkedHashSet<>();
         int relays = 0;
         for (Way route : exit(id).choice.inOrder()) {
-            if (route.isDirect() || (isPreferable(id, route, now) && relays++ < MAX_MEASURED_RELAYS)) {
+            if (route.isDirect() || (isPreferable(id, route) && relays++ < MAX_MEASURED_RELAYS)) {
                 order.add(route);
             }
         }
@@ -152,12 +142,12 @@ final class RouteSelector implements CircuitPool.Listener {
                 .filter(route -> !order.contains(route))
                 .toList();
         others.stream()
-                .filter(route -> isPreferable(id, route, now))
+                .filter(route -> isPreferable(id, route))
                 .limit(FALLBACK_RELAYS)
                 .forEach(order::add);
         others.stream()
-                .filter(route -> isPaused(route, now) && isAllowed(id, route))
-                .sorted(Comparator.comparingLong(route -> failedNanos.getOrDefault(route, now) - now))
+                .filter(route -> failures.isPaused(id, route) && isAllowed(id, route))
+                .sorted(Comparator.comparingLong(route -> -failures.age(id, route)))
                 .limit(FALLBACK_RELAYS)
                 .forEach(order::add);
         return List.copyOf(order);
@@ -189,7 +179,7 @@ final class RouteSelector implements CircuitPool.Listener {
      * Returns all allowed routes through relays: the current one, then the others by their sums of round trips, or else
      * by their distance. Relays that failed recently come last, the one that failed longest ago first.
      */
-    List<Way> relayedRoutes(GlobalId id, long now) {
+    List<Way> relayedRoutes(GlobalId id) {
         ExitRoutes exit = exit(id);
         Map<GlobalId, Long> sums = exit.sums.nanos();
         Way current = exit.choice.current();
@@ -197,28 +187,25 @@ final class RouteSelector implements CircuitPool.Listener {
                 .sorted(Comparator.comparingLong(relay -> sums.getOrDefault(relay, Long.MAX_VALUE)))
                 .map(Way::new)
                 .filter(route -> isAllowed(id, route))
-                .sorted(Comparator.comparingLong((Way route) ->
-                                isPaused(route, now) ? failedNanos.getOrDefault(route, now) - now : Long.MIN_VALUE)
+                .sorted(Comparator.comparingLong(
+                                (Way route) -> failures.isPaused(id, route) ? -failures.age(id, route) : Long.MIN_VALUE)
                         .thenComparing(route -> !route.equals(current)))
                 .toList();
     }
 
     /** Returns a route with its timeout, after which the next route is tried in parallel. */
     RouteAttempts.Try attempt(GlobalId id, StreamRoute route) {
-        if (!(route instanceof Way way)) {
-            long known = ranking.roundTripNanos(id, route, Transport.TCP);
-            long connections = route.relays().size() + 1L;
-            return new RouteAttempts.Try(
-                    route,
-                    connections * HEAD_START_NANOS
-                            + (known < 0 ? connections * UNKNOWN_ROUND_TRIPS_NANOS : SETUP_ROUND_TRIPS * known));
-        }
-        long nanos = exit(id).choice.roundTripNanos(way);
+        long relays = Math.max(1, route.relays().size());
+        long nanos = ranking.roundTripNanos(id, route, Transport.TCP);
         if (nanos < 0) {
             long micros = route.isDirect() ? overlay.roundTripMicros(id) : -1;
-            nanos = micros < 0 ? UNKNOWN_ROUND_TRIPS_NANOS : TimeUnit.MICROSECONDS.toNanos(SETUP_ROUND_TRIPS * micros);
+            nanos = micros < 0
+                    ? relays * UNKNOWN_ROUND_TRIPS_NANOS
+                    : TimeUnit.MICROSECONDS.toNanos(SETUP_ROUND_TRIPS * micros);
+        } else if (relays > 1) {
+            nanos *= SETUP_ROUND_TRIPS; // each relay dials the next in turn
         }
-        return new RouteAttempts.Try(route, HEAD_START_NANOS + nanos);
+        return new RouteAttempts.Try(route, relays * HEAD_START_NANOS + nanos);
     }
 
     /** Returns whether the operators of this node, the relays and the destination all allow that route. */
@@ -226,12 +213,20 @@ final class RouteSelector implements CircuitPool.Listener {
         return paths.isAllowed(id, route);
     }
 
-    boolean isPaused(Way route, long now) {
-        return route.relay() != null && pauses.isPaused(route.relay(), now);
+    boolean isPreferable(GlobalId id, Way route) {
+        return !failures.isPaused(id, route)
+                && isAllowed(id, route)
+                && offered(route).isPresent();
     }
 
-    boolean isPreferable(GlobalId id, Way route, long now) {
-        return !isPaused(route, now) && isAllowed(id, route);
+    /**
+     * Returns a route if it competes by delay and throughput, as the direct route and those through one open relay do.
+     * Any other is a detour, which streams leave as soon as one of these works.
+     */
+    Optional<Way> offered(StreamRoute route) {
+        boolean hidden = route.relays().stream()
+                .anyMatch(relay -> overlay.relayRate(relay) == 0 && overlay.relaysOnPaths(relay));
+        return route instanceof Way way && !hidden ? Optional.of(way) : Optional.empty();
     }
 
     /** Returns the members that relay, the nearest first and those at an unknown distance last. */
@@ -254,14 +249,13 @@ final class RouteSelector implements CircuitPool.Listener {
 
     /** Returns the routes that bulk streams may try: the direct one, and then those of the best relays. */
     List<ThroughputTrials.Candidate> alternatives(GlobalId id, Way inUse) {
-        long now = overlay.nanos();
         ExitRoutes exit = exit(id);
         exit.searching = true;
         Map<GlobalId, Long> sums = predictions(id, exit);
         double longest = 2 * describe(id, inUse, sums).roundTripSeconds() + DETOUR_SECONDS;
         Stream<ThroughputTrials.Candidate> relayed = relaysByDistance(id).stream()
                 .map(Way::new)
-                .filter(route -> !route.equals(inUse) && isPreferable(id, route, now))
+                .filter(route -> !route.equals(inUse) && isPreferable(id, route))
                 .map(route -> describe(id, route, sums))
                 .filter(candidate -> candidate.roundTripSeconds() <= longest)
                 .sorted(Comparator.comparingDouble(ThroughputTrials.Candidate::roundTripSeconds))
@@ -306,15 +300,21 @@ final class RouteSelector implements CircuitPool.Listener {
 
     /** Avoids a relay for one destination, because that destination has excluded the relay. */
     void avoid(GlobalId id, GlobalId relay) {
-        exit(id).excluded.pause(relay, RelayPauses.Cause.NOT_RELAYING, overlay.nanos());
+        failures.add(RouteFailures.Kind.EXCLUDED, relay, id);
     }
 
-    /** Records the route that an unpinned stream has taken. */
-    void took(GlobalId id, StreamRoute route) {
+    /** Records the route on which a stream was answered. */
+    void answered(GlobalId id, StreamRoute route, boolean pinned) {
+        checks.worked(id, route);
+        if (!pinned) {
+            took(id, route);
+        }
+    }
+
+    private void took(GlobalId id, StreamRoute route) {
         Detour detour = exit(id).detour;
-        if ((route instanceof LinkPath path && detour.take(path, overlay.nanos()))
-                || (route instanceof Way way && detour.worked(way))) {
-            overlay.detourChanged(id, route);
+        if (offered(route).map(detour::worked).orElseGet(() -> detour.take(route, overlay.nanos()))) {
+            overlay.detourChanged(id, route, detour.path() != null);
         }
     }
 
@@ -322,21 +322,21 @@ final class RouteSelector implements CircuitPool.Listener {
     void markCarrying(GlobalId id, StreamRoute route, boolean pinned, long now) {
         ExitRoutes exit = exit(id);
         exit.carrying.add(route);
-        if (!pinned && route instanceof LinkPath path && exit.detour.shortcut() == null && exit.detour.path() == null) {
-            exit.detour.take(path, now); // the shortcut failed before the stream had moved
+        if (!pinned && exit.detour.shortcut() == null && exit.detour.path() == null) {
+            exit.detour.take(route, now); // the shortcut failed before the stream had moved
         }
     }
 
     /** Lowers a route's rank for new streams because another route, which was tried later, answered first. */
     void wasSlow(GlobalId id, StreamRoute route) {
         paths.suspect(id, route);
-        pauseAndDemote(id, route, RelayPauses.Cause.NO_WAY);
+        demote(id, route);
     }
 
     /** Lowers a route's rank for new streams because a connection on the route broke while carrying a stream. */
     void broke(GlobalId id, StreamRoute route) {
-        if (route instanceof Way way && way.relay() != null) {
-            pauses.broke(way.relay(), overlay.nanos());
+        if (route.relays().size() == 1) { // of several relays, none is known to be at fault
+            failures.broke(route.relays().get(0));
         }
         paths.suspect(id, route);
         demote(id, route);
@@ -344,9 +344,10 @@ final class RouteSelector implements CircuitPool.Listener {
 
     @Override
     public void connected(GlobalId id, StreamRoute route) {
-        exit(id).answered(route);
+        if (exits.containsKey(id)) {
+            exit(id).answered(route);
+        }
         paths.worked(id, route);
-        checks.worked(id, route);
     }
 
     @Override
@@ -354,51 +355,42 @@ final class RouteSelector implements CircuitPool.Listener {
         if (route.isDirect() && failure.kind() == Overlay.DialFailure.Kind.NOT_LISTENING && exits.containsKey(id)) {
             exit(id).refusedDirectly = true;
         }
-        learn(id, route, failure);
-        pauseAndDemote(id, route, failure.relayPause());
-    }
-
-    /** Records what a failure shows about the links and the members of paths. */
-    void learn(GlobalId id, StreamRoute route, Overlay.DialFailure failure) {
-        if (failure.kind() == Overlay.DialFailure.Kind.EXCLUDED && failure.cause() != null) {
-            avoid(id, failure.cause());
+        GlobalId cause = failure.cause();
+        if (cause != null
+                && failure.kind() != Overlay.DialFailure.Kind.EXCLUDED
+                && route.relays().indexOf(cause) == 0) {
+            failures.add(RouteFailures.Kind.RELAY, cause);
         }
         paths.failed(id, route, failure);
-    }
-
-    private void pauseAndDemote(GlobalId id, StreamRoute route, RelayPauses.Cause cause) {
-        // During a detour, relays are expected not to reach the exit. They may still be the best for others.
-        boolean expected = exits.containsKey(id) && exit(id).detour.path() != null;
-        if (route instanceof Way way && way.relay() != null && !expected) {
-            pauses.pause(way.relay(), cause, overlay.nanos());
-        }
         demote(id, route);
     }
 
     private void demote(GlobalId id, StreamRoute route) {
         checks.failed(id, route);
+        failures.addRoute(id, route);
+        ranking.recordFailure(id, route, Transport.TCP);
         ExitRoutes exit = exits.get(id);
-        if (route instanceof Way way) {
-            failedNanos.put(way, overlay.nanos());
-            if (exit != null) {
-                exit.detour.failed(way);
-                exit.interactive.failed(way, overlay.nanos());
-            }
-        } else {
-            ranking.recordFailure(id, route, Transport.TCP);
+        if (exit != null) {
+            exit.detour.failed(route);
+            exit.interactive.failed(route, overlay.nanos());
         }
     }
 
     @Override
     public void measured(GlobalId id, StreamRoute route, long roundTripNanos) {
+        if (!isAllowed(id, route)) {
+            return;
+        }
+        checks.worked(id, route); // only an answer shows that the exit has admitted this node
         ExitRoutes exit = exits.get(id);
-        if (exit == null || !isAllowed(id, route)) {
+        if (exit == null) {
             return;
         }
         exit.answered(route);
-        if (route instanceof Way way) {
-            exit.interactive.measured(way, roundTripNanos, overlay.nanos());
-            took(id, way);
+        Optional<Way> way = offered(route);
+        if (way.isPresent()) {
+            exit.interactive.measured(way.get(), roundTripNanos, overlay.nanos());
+            took(id, route);
         } else {
             ranking.recordRoundTrip(id, route, Transport.TCP, roundTripNanos, overlay.nanos());
         }
@@ -408,7 +400,7 @@ final class RouteSelector implements CircuitPool.Listener {
 
     /** Forgets destinations that streams no longer go to, and measures the routes to the others. */
     void maintain(CircuitPool pool, long now) {
-        failedNanos.keySet().removeIf(route -> !isPaused(route, now));
+        failures.forgetOld();
         new TreeMap<>(exits).forEach((id, exit) -> {
             if (now - exit.usedNanos > IN_USE_NANOS) {
                 exits.remove(id);
@@ -416,15 +408,16 @@ final class RouteSelector implements CircuitPool.Listener {
                 pool.closeIdle(id);
                 return;
             }
-            if (!isAllowed(id, exit.choice.current())) {
+            if (!isAllowed(id, exit.choice.current())
+                    || offered(exit.choice.current()).isEmpty()) {
                 demote(id, exit.choice.current());
             }
             probing.measure(pool, id, exit, now);
         });
     }
 
-    Map<GlobalId, LinkPath> detours() {
-        Map<GlobalId, LinkPath> all = new TreeMap<>();
+    Map<GlobalId, StreamRoute> detours() {
+        Map<GlobalId, StreamRoute> all = new TreeMap<>();
         exits.forEach((id, exit) -> all.compute(id, (key, none) -> exit.detour.path()));
         return all;
     }

@@ -576,6 +576,11 @@ public abstract class StreamEnd {
         return open && current != null && overlay.nanos() - heardNanos <= SILENCE_NANOS;
     }
 
+    /** Returns whether the stream has no working route. */
+    public boolean isWaiting() {
+        return !finished && open && (current == null || (!isWorking() && !hasGap()));
+    }
+
     public Application application() {
         return application;
     }

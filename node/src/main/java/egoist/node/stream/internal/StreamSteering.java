@@ -58,7 +58,7 @@ final class StreamSteering {
         /** The latest choice for interactive streams that this stream was told to follow. */
         private @Nullable Choice followed;
 
-        /** The stream's route at the latest sample. Streams on a path are not sampled. */
+        /** The stream's route at the latest sample. Streams on a detour are not sampled. */
         private Way route = Way.DIRECT;
 
         private Watched(EntryStream stream, StreamActivity activity) {
@@ -164,8 +164,9 @@ final class StreamSteering {
         Set<GlobalId> interactive = new HashSet<>();
         for (Watched one : List.copyOf(streams)) {
             // Version 1 of the protocol can neither move a stream nor acknowledge its data.
-            if (one.stream.open && one.stream.resumable && one.stream.route() instanceof Way route) {
-                one.route = route;
+            Optional<Way> route = selector.offered(one.stream.route());
+            if (one.stream.open && one.stream.resumable && route.isPresent()) {
+                one.route = route.get();
                 observe(one, now);
                 if (!one.activity.traffic().isBulk()) {
                     interactive.add(one.stream.peer);

@@ -134,15 +134,18 @@ public final class Relay {
     /** Relays for the node that made this connection, until the circuit ends. */
     public void take(Leg in) {
         GlobalId entry = in.entry();
+        RelayPermits.Permit permit = new RelayPermits.Permit(in::close, legs.nanos());
         if (!permission.relaysFor(entry)) {
             refuse(in, LegRefused.Reason.NOT_RELAYING);
-        } else if (permission.isLeaving() || !permits.take(entry, limits.relayed())) {
+        } else if (permission.isLeaving()) {
+            refuse(in, LegRefused.Reason.NO_WAY); // BUSY would make the entry report a limit
+        } else if (!permits.take(entry, permit, limits.relayed())) {
             refuse(in, LegRefused.Reason.BUSY);
         } else {
             try {
-                join(in);
+                join(in, permit);
             } finally {
-                permits.release(entry);
+                permits.release(entry, permit);
             }
         }
     }
@@ -158,7 +161,7 @@ public final class Relay {
         }
     }
 
-    private void join(Leg in) {
+    private void join(Leg in, RelayPermits.Permit permit) {
         GlobalId exit = in.about();
         PathRequest path = in.path();
         Joint joint;
@@ -188,8 +191,8 @@ public final class Relay {
         joints.add(joint);
         try {
             // The rules may have changed during the call, and a node without rules never looks at its circuits again.
-            if (isPermitted(joint) && threads.begin("relay back", () -> copyBack(joint))) {
-                copy(joint, in.socket(), joint.out.socket(), joint.there, there);
+            if (isPermitted(joint) && threads.begin("relay back", () -> copyBack(joint, permit))) {
+                copy(joint, permit, in.socket(), joint.out.socket(), joint.there, there);
             }
         } finally {
             joint.close();
@@ -198,7 +201,7 @@ public final class Relay {
     }
 
     /** On a path, passes a refusal back instead of an answer, so that the entry learns where the path ends. */
-    private void copyBack(Joint joint) {
+    private void copyBack(Joint joint, RelayPermits.Permit permit) {
         Socket from = joint.out.socket();
         try {
             if (joint.in.path() != null) {
@@ -209,7 +212,7 @@ public final class Relay {
                 }
                 joint.in.socket().getOutputStream().write(first);
             }
-            copy(joint, from, joint.in.socket(), joint.back, back);
+            copy(joint, permit, from, joint.in.socket(), joint.back, back);
         } catch (IOException e) {
             LegRefused refused = LegRefused.among(e);
             GlobalId cause = refused == null ? null : refused.member();
@@ -220,14 +223,14 @@ public final class Relay {
         }
     }
 
-    private void copy(Joint joint, Socket from, Socket to, LongAdder own, LongAdder all) {
+    private void copy(Joint joint, RelayPermits.Permit permit, Socket from, Socket to, LongAdder own, LongAdder all) {
         byte[] buffer = new byte[MIN_BUFFER];
         try {
             from.setSoTimeout(SILENT_MILLIS);
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                awaitTurn(joint.entry, read);
+                permit.usedNanos = awaitTurn(joint.entry, read);
                 out.write(buffer, 0, read);
                 own.add(read);
                 all.add(read);
@@ -249,15 +252,19 @@ public final class Relay {
         return read < SMALL && buffer.length > MIN_BUFFER ? new byte[MIN_BUFFER] : buffer;
     }
 
-    private void awaitTurn(GlobalId entry, int length) throws InterruptedException {
+    /** Waits until the rate limit lets that many bytes pass, and returns the time. */
+    private long awaitTurn(GlobalId entry, int length) throws InterruptedException {
         synchronized (limiter) {
             FairRateLimiter.Piece piece = limiter.enqueue(entry, length);
-            long wait = limiter.serve(legs.nanos());
+            long now = legs.nanos();
+            long wait = limiter.serve(now);
             while (!piece.isServed()) {
                 TimeUnit.NANOSECONDS.timedWait(limiter, Math.max(wait, KILO * KILO));
-                wait = limiter.serve(legs.nanos());
+                now = legs.nanos();
+                wait = limiter.serve(now);
                 limiter.notifyAll();
             }
+            return now;
         }
     }
 

@@ -1,40 +1,79 @@
 package egoist.node.stream.relay;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the number of relayed connections. One requesting node may use at most a quarter of the limit.
+ * Shares a limited number of circuits among the nodes that ask for them. One node may take all. At the limit, a node
+ * that has fewer than its share gets a permit from the node that has the most.
  *
  * @param <K> identifies a requesting node
  */
 final class RelayPermits<K> {
-    private static final int SHARE = 4;
-
     @GuardedBy("this")
-    private final Map<K, Integer> taken = new HashMap<>();
+    private final Map<K, Set<Permit>> taken = new HashMap<>();
 
-    @GuardedBy("this")
-    private int all;
+    /** The right to one circuit. */
+    static final class Permit {
+        private final Runnable revoke;
 
-    /** Takes a permit. Returns false if the total limit or the requesting node's share is reached. */
-    synchronized boolean take(K entry, int limit) {
-        int own = taken.getOrDefault(entry, 0);
-        if (all >= limit || own >= Math.max(1, limit / SHARE)) {
-            return false;
+        /** When the circuit last carried something. */
+        volatile long usedNanos;
+
+        /**
+         * Creates a permit that is not granted yet.
+         *
+         * @param revoke closes the circuit
+         */
+        Permit(Runnable revoke, long nowNanos) {
+            this.revoke = revoke;
+            this.usedNanos = nowNanos;
         }
-        taken.put(entry, own + 1);
-        all++;
+    }
+
+    /** Grants a permit, unless the limit is reached and the node has its share. */
+    boolean take(K entry, Permit permit, int limit) {
+        Permit revoked = null;
+        synchronized (this) {
+            if (taken() >= limit) {
+                revoked = removeSurplus(taken.getOrDefault(entry, Set.of()).size() + 1);
+                if (revoked == null) {
+                    return false;
+                }
+            }
+            taken.computeIfAbsent(entry, key -> new LinkedHashSet<>()).add(permit);
+        }
+        if (revoked != null) {
+            revoked.revoke.run();
+        }
         return true;
     }
 
-    synchronized void release(K entry) {
-        taken.computeIfPresent(entry, (key, own) -> own == 1 ? null : own - 1);
-        all--;
+    /** Removes the longest unused permit of the node that has the most, if it has more than that many. */
+    @GuardedBy("this")
+    private @Nullable Permit removeSurplus(int share) {
+        Set<Permit> most =
+                taken.values().stream().max(Comparator.comparingInt(Set::size)).orElse(Set.of());
+        if (most.size() <= share) {
+            return null;
+        }
+        Permit oldest = most.stream()
+                .min((a, b) -> Long.signum(a.usedNanos - b.usedNanos))
+                .orElseThrow();
+        most.remove(oldest);
+        return oldest;
+    }
+
+    synchronized void release(K entry, Permit permit) {
+        taken.computeIfPresent(entry, (key, own) -> own.remove(permit) && own.isEmpty() ? null : own);
     }
 
     synchronized int taken() {
-        return all;
+        return taken.values().stream().mapToInt(Set::size).sum();
     }
 }

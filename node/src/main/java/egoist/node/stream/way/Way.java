@@ -1,6 +1,7 @@
 package egoist.node.stream.way;
 
 import egoist.node.identity.GlobalId;
+import egoist.node.stream.path.internal.LinkPath;
 import egoist.node.stream.path.internal.StreamRoute;
 import egoist.protocol.annotation.Internal;
 import java.util.List;
@@ -15,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public record Way(@Nullable GlobalId relay) implements StreamRoute {
     public static final Way DIRECT = new Way(null);
+
+    /** Returns the route through those relays. Routes with the same relays are equal. */
+    public static StreamRoute through(List<GlobalId> relays) {
+        return relays.size() > 1 ? new LinkPath(relays) : relays.isEmpty() ? DIRECT : new Way(relays.get(0));
+    }
 
     @Override
     public List<GlobalId> relays() {

@@ -2,8 +2,11 @@ package egoist.node.stream.internal;
 
 import static egoist.node.stream.path.internal.LinkGraphs.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.identity.GlobalId;
 import egoist.node.stream.internal.ModelApp.Ending;
 import egoist.node.stream.internal.ModelApp.Observed;
 import egoist.node.stream.internal.ModelApp.Plan;
@@ -14,8 +17,10 @@ import egoist.node.stream.path.internal.LinkPath;
 import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.way.Way;
 import egoist.protocol.metric.PathAlgebra;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -145,6 +150,57 @@ class PathStreamsTest {
         awaitRoute(pair, UPPER, 5);
         network.exit.excluded.add(id(5));
         awaitRoute(pair, LOWER, 5);
+    }
+
+    @Test
+    void aStreamLeavesARelayWhenAnOlderExitAsksForThat() {
+        Pair pair = network.forward(TYPING, TYPING);
+        awaitRoute(pair, UPPER, 5);
+        pair.atExit.stream.current.circuit.send(Output.of(FrameType.MOVE, id(5).bytes()));
+        awaitRoute(pair, LOWER, 5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void noBytePassesAnExcludedRelayEvenIfThereIsNoOtherRoute(boolean byEntry) {
+        network.down.add(LOWER);
+        Pair pair = network.forward(TYPING, TYPING);
+        awaitRoute(pair, UPPER, 5);
+        Set<GlobalId> excluded = (byEntry ? network.entry : network.exit).excluded;
+        excluded.add(id(6));
+        network.run(0.5);
+        List<Observed> before = List.of(pair.client.observed(), pair.service.observed());
+        network.run(60);
+        assertEquals(before, List.of(pair.client.observed(), pair.service.observed()));
+        assertTrue(pair.atEntry.stream.isWaiting() && pair.atExit.stream.isWaiting());
+        excluded.clear();
+        awaitRoute(pair, UPPER, 15);
+        assertFalse(pair.atEntry.stream.isWaiting());
+    }
+
+    /** The first downloads borrow much, and must return it when the later ones need the memory. */
+    @Test
+    void allStreamsThatFitTheHeapMayBePaused() {
+        network = apart(24 << 20);
+        network.circuitBuffer = 1_000_000;
+        StreamMemory memory = network.exit.memory;
+        List<Pair> pairs = new ArrayList<>();
+        while (pairs.size() < memory.capacity()) {
+            pairs.add(network.forward(Plan.sending(10).pausingReads(20, 120), Plan.sending(2_000_000)));
+            network.run(1);
+        }
+        network.run(10);
+        assertTrue(memory.replayBytes() <= pairs.size() * 2 * StreamMemory.OWN_WINDOW, memory.replayBytes() + " bytes");
+        network.await("the end", 300, () -> pairs.stream().allMatch(Pair::isDone));
+        pairs.forEach(pair -> assertEquals(new Observed(2_000_000, Ending.END), pair.client.observed()));
+    }
+
+    @Test
+    void tinyWritesDoNotWaitForATimer() {
+        network = apart(ModelNetwork.NO_HEAP);
+        network.await("a route", 10, network.forward(Plan.sending(1), Plan.sending(1))::isDone);
+        Pair pair = network.forward(Plan.sending(10_000).paced(1, 0, 0), Plan.sending(0));
+        network.await("20 windows of 500 writes", 8, pair::isDone);
     }
 
     /** The buffers of the circuits hold more than the replay buffers, and the client stalls so that they fill. */

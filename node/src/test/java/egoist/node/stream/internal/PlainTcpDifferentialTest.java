@@ -345,7 +345,10 @@ class PlainTcpDifferentialTest {
         double seconds = new double[] {0.3, 2, 10, 20, 40}[random.nextInt(5)];
         boolean planned = conditions == Conditions.NO_BUFFERS || conditions == Conditions.TRIALS_NO_BUFFERS;
         int kinds = conditions == Conditions.VERSION_1 ? 1 : planned ? 4 : 8;
-        return switch (random.nextInt(kinds)) {
+        int kind = random.nextInt(kinds);
+        // An exclusion closes circuits at once, which streams without buffers survive only if they wait for
+        // acknowledgements.
+        return switch (kind == 2 && planned && network.version() != StreamVersion.WINDOWED ? 1 : kind) {
             case 0 ->
                 () -> {
                     network.outage = true;

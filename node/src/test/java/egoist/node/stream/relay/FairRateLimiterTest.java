@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -46,16 +47,22 @@ class FairRateLimiterTest {
     }
 
     @Test
-    void oneEntryGetsAQuarterOfThePermits() {
+    void oneNodeMayTakeAllPermitsUntilOthersWantTheirShare() {
         RelayPermits<String> permits = new RelayPermits<>();
-        assertTrue(permits.take("a", 8));
-        assertTrue(permits.take("a", 8));
-        assertFalse(permits.take("a", 8));
-        assertTrue(permits.take("b", 8));
-        permits.release("a");
-        assertTrue(permits.take("a", 8));
-        assertFalse(permits.take("c", 3), "as many as there may be");
-        assertEquals(3, permits.taken());
+        List<String> revoked = new ArrayList<>();
+        List<Integer> granted = new ArrayList<>();
+        for (String node : List.of("a", "b", "c")) {
+            int count = 0;
+            for (int i = 0; i < 8; i++) {
+                String name = node + i;
+                count += permits.take(node, new RelayPermits.Permit(() -> revoked.add(name), -i), 6) ? 1 : 0;
+            }
+            granted.add(count);
+        }
+        assertEquals(List.of(6, 3, 2), granted);
+        assertEquals(List.of("a5", "a4", "a3"), revoked.subList(0, 3), "the longest unused first");
+        assertEquals(Set.of("a2", "b2"), Set.copyOf(revoked.subList(3, revoked.size())));
+        assertEquals(6, permits.taken());
     }
 
     @Test

@@ -8,6 +8,7 @@ import egoist.node.stream.way.Way;
 import egoist.node.stream.way.internal.Choice;
 import egoist.node.stream.way.internal.TrafficClass;
 import egoist.node.view.CarriedFlows;
+import egoist.node.view.route.internal.WaitingStream;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -333,6 +334,22 @@ final class EntryFlows implements EntryAssociation.Listener {
         flows.all().forEach(this::end);
         associations.keySet().forEach(this::close);
         associations.clear();
+    }
+
+    /** Returns the flows whose exit is not heard on any route. */
+    List<WaitingStream> waiting(long now) {
+        List<WaitingStream> all = new ArrayList<>();
+        for (EntryAssociation association : associations.keySet()) {
+            if (now - association.heardNanos() >= UNREACHABLE_NANOS) {
+                GlobalId exit = association.peer;
+                String name = network.name(exit);
+                String reason = String.valueOf(association.whySilent().getMessage());
+                flows.of(association)
+                        .forEach(flow ->
+                                all.add(new WaitingStream(flow.serialNumber, true, exit.toString(), name, reason)));
+            }
+        }
+        return all;
     }
 
     List<CarriedFlows.Flow> snapshot() {

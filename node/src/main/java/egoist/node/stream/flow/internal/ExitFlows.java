@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The flows that end at this node. Each has a socket of its own, so that a service can tell its clients apart. */
@@ -231,7 +232,7 @@ final class ExitFlows implements ExitAssociation.Listener {
                 association.peer.toString(),
                 network.name(association.peer),
                 service,
-                relays.isEmpty() ? "" : network.label(relays.get(relays.size() - 1)),
+                relays.stream().map(network::label).collect(Collectors.joining(", ")),
                 counts.sentBytes(),
                 counts.receivedBytes(),
                 Duration.ofNanos(nanos),

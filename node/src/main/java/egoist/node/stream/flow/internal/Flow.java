@@ -18,7 +18,7 @@ abstract class Flow<A extends Association> {
     final FlowContext.Counts counts = new FlowContext.Counts();
     long usedNanos;
 
-    private final long serialNumber;
+    final long serialNumber;
     private final long sinceMillis;
 
     Flow(A association, int service, int id, long now) {

@@ -6,6 +6,7 @@ import egoist.node.stream.rule.Target;
 import egoist.node.view.CarriedFlows;
 import egoist.node.view.RouteTestPlan;
 import egoist.node.view.RouteTestResult;
+import egoist.node.view.route.internal.WaitingStream;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -154,6 +155,12 @@ public final class Flows {
             }
             entry.close();
             exit.close();
+        }
+    }
+
+    public List<WaitingStream> waiting() {
+        synchronized (context) {
+            return entry.waiting(context.network.nanos());
         }
     }
 

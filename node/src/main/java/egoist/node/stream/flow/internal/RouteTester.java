@@ -144,13 +144,12 @@ final class RouteTester implements EntryAssociation.Listener {
         if (now - beganNanos < SECOND / 2 + 2 * first.roundTripNanos()) {
             return;
         }
+        List<Way> single = first.routes().bestRelays().stream().map(Way::new).toList();
+        boolean detour = !first.route().isDirect() && single.stream().noneMatch(first.route()::equals);
         Stream<StreamRoute> relayed = named != null
                 ? Stream.of(named)
                 : Stream.concat(
-                        first.routes().bestRelays().stream()
-                                .limit(plan.relays())
-                                .map(Way::new),
-                        first.route() instanceof LinkPath ? Stream.of(LinkPath.SHORTEST) : Stream.empty());
+                        single.stream().limit(plan.relays()), detour ? Stream.of(LinkPath.SHORTEST) : Stream.empty());
         Stream.concat(Stream.of(Way.DIRECT), relayed)
                 .distinct()
                 .forEach(route -> subjects.add(new Subject(new EntryAssociation(context, member, route, this), route)));
@@ -162,7 +161,7 @@ final class RouteTester implements EntryAssociation.Listener {
     private void connect(long now) {
         boolean waiting = subjects.stream()
                 .anyMatch(subject -> subject.failure.isEmpty()
-                        && (subject.route instanceof LinkPath // which carries no datagrams
+                        && (LinkPath.SHORTEST.equals(subject.route) // which carries no datagrams
                                 ? !subject.association.isConnected()
                                 : subject.association.selected() == null));
         if (waiting && now - beganNanos < CONNECT_NANOS) {
@@ -172,7 +171,7 @@ final class RouteTester implements EntryAssociation.Listener {
             if (subject.failure.isEmpty() && !subject.association.isConnected()) {
                 subject.failure = "no answer";
             }
-            if (subject.route instanceof LinkPath && subject.association.isConnected()) {
+            if (LinkPath.SHORTEST.equals(subject.route) && subject.association.isConnected()) {
                 subject.route = subject.association.route();
             }
             subject.probed = subject.association.routes().current();

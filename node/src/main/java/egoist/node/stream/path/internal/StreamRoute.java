@@ -4,7 +4,7 @@ import egoist.node.identity.GlobalId;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The members that a stream passes between its two ends: a {@code Way}, or a {@link LinkPath}. */
+/** The list of relays that a stream passes between its two ends. An empty list is the direct route. */
 public interface StreamRoute {
     /** Returns the relays in the order in which the entry's data pass them. */
     List<GlobalId> relays();

@@ -1,0 +1,43 @@
+package egoist.node.stream;
+
+import egoist.node.view.NodeProblem;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+
+/** Keeps each refusal at a limit among the node's problems for a minute. Thread-safe. */
+final class ReachedLimits {
+    private static final long SHOWN_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final StreamGround ground;
+    private final Map<String, Long> reachedNanos = new ConcurrentSkipListMap<>();
+    private List<NodeProblem> reported = List.of();
+
+    ReachedLimits(StreamGround ground) {
+        this.ground = ground;
+    }
+
+    /** Records a refusal by this node or another, with a text that names the setting. */
+    void reached(String text) {
+        reachedNanos.put(text, ground.legs().nanos());
+    }
+
+    /** Forgets all refusals, because this node no longer carries streams. */
+    void clear() {
+        reachedNanos.clear();
+        report();
+    }
+
+    synchronized void report() {
+        long now = ground.legs().nanos();
+        reachedNanos.values().removeIf(reached -> now - reached > SHOWN_NANOS);
+        List<NodeProblem> problems = reachedNanos.keySet().stream()
+                .map(text -> NodeProblem.warning(NodeProblem.Cause.RESOURCES, text))
+                .toList();
+        if (!problems.equals(reported)) {
+            reported = problems;
+            ground.reporter().problems("stream-limits", problems);
+        }
+    }
+}
