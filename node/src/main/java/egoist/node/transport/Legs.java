@@ -1,7 +1,6 @@
 package egoist.node.transport;
 
 import egoist.node.Endpoint;
-import egoist.node.NodeSettings;
 import egoist.node.Underlay;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
@@ -10,7 +9,6 @@ import egoist.node.transport.internal.TokenBucket;
 import egoist.node.transport.internal.admission.Membership;
 import egoist.node.transport.internal.call.CallRequests;
 import egoist.node.transport.internal.frame.PathRequest;
-import egoist.node.transport.internal.frame.PathStamp;
 import egoist.node.transport.internal.frame.ProbeRecord;
 import egoist.node.transport.internal.link.HandshakeFailures;
 import egoist.node.transport.internal.link.LegSocket;
@@ -40,7 +38,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -101,8 +98,7 @@ public final class Legs {
     private final SentRates sent;
     private final int tag;
     private final SecureRandom nonces = new SecureRandom();
-    private final AtomicInteger pathRequests = new AtomicInteger(nonces.nextInt());
-    private final long startNanos;
+    private final PathRequests paths;
     private final Semaphore largeBuffers = new Semaphore(LARGE_BUFFERS);
     private final Semaphore pending = new Semaphore(PENDING);
     private final SeenNumbers seen;
@@ -150,7 +146,7 @@ public final class Legs {
         this.sent = new SentRates(context.clock()::nanos);
         this.datagrams = new DatagramPort(context);
         this.keys = keys;
-        this.startNanos = context.clock().nanos();
+        this.paths = new PathRequests(context, membership, reach);
         this.seen = new SeenNumbers(Duration.ofHours(1), context.clock()::nanos);
         this.own = own;
         this.membership = membership;
@@ -374,41 +370,13 @@ public final class Legs {
         return new Leg(socket, caller.id(), errand, about, guard, answers).along(path);
     }
 
-    /** Reads a request for a path, and checks that its entry has sent it this way. */
     private PathRequest path(Socket plain, GlobalId caller, Deadlines.Guard guard)
             throws IOException, InterruptedException {
         PathRequest path = PathRequest.read(plain.getInputStream());
-        if (!path.hasStep(caller, context.directory().self().id())) {
-            throw new IOException("a path that does not lead from the caller to this node");
-        }
         guard.within(PATH_TIMEOUT);
-        KnownNode entry = membership.awaitAdmission(path.entry(), caller)
-                ? context.directory().record(path.entry())
-                : null;
-        if (entry == null
-                || !path.isSignedBy(entry.publicKey(), context.settings().overlay())) {
-            throw new IOException("a path that no member has signed");
-        }
-        if (!isRecent(path) || !seen.isNew(path.entry(), path.nonce())) {
-            throw new IOException("a repeated or outdated request for a path");
-        }
+        paths.check(path, caller);
         sightings.seen(path.entry());
         return path;
-    }
-
-    /** Only a relay that gets the request from another needs to ask. At the exit, a replay fails in TLS. */
-    private boolean isRecent(PathRequest path) {
-        KnownNode self = context.directory().self();
-        int position = path.relays().indexOf(self.id());
-        return position < 1
-                || !reach.stampsPaths(path.entry())
-                || PathStamp.isRecent(
-                        path.nonce(),
-                        position,
-                        path.relays().size(),
-                        Arrays.hashCode(self.probeKey()),
-                        context.clock().comparedMillis(),
-                        TimeUnit.NANOSECONDS.toMillis(nanos() - startNanos));
     }
 
     /**
@@ -446,12 +414,8 @@ public final class Legs {
 
     /** Opens the first connection of a circuit through those relays, like {@link #call}. */
     public Leg callAlong(List<GlobalId> relays, GlobalId exit) throws IOException, InterruptedException {
-        NodeSettings settings = context.settings();
-        long nonce = PathStamp.of(
-                context.clock().comparedMillis(),
-                pathRequests.incrementAndGet(),
-                relays.stream().map(this::incarnation).toList());
-        return passOn(PathRequest.sign(settings.credentials().identity(), settings.overlay(), relays, exit, nonce));
+        return passOn(
+                paths.sign(relays, exit, relays.stream().map(this::incarnation).toList()));
     }
 
     /** Opens the connection to the next member of a path. An exit of version 0.13 takes it for that of a single relay. */

@@ -34,6 +34,13 @@ final class Attachment {
         inPosition = position;
     }
 
+    /** Requests a writer if the stream sends on this circuit. */
+    void requestWriter() {
+        if (outPosition != UNUSED) {
+            circuit.requestWriter();
+        }
+    }
+
     void sendFrom(long position) {
         outStart = position;
         outPosition = position;

@@ -167,7 +167,7 @@ public final class EntryStream extends StreamEnd {
             return Purpose.PREFER;
         }
         boolean starved =
-                (isStarved() && now - fetchNanos >= 0) || (gauge.isPeerStarved() && received() > relievedPosition);
+                (isStarved() && now - fetchNanos >= 0) || (gauge.isPeerStarved() && received > relievedPosition);
         return starved ? Purpose.ACKNOWLEDGE : Purpose.NONE;
     }
 
@@ -246,7 +246,7 @@ public final class EntryStream extends StreamEnd {
         body.putShort((short) request.service()).putLong(request.number());
         circuit.send(Output.of(open ? FrameType.RESUME : FrameType.OPEN, body.array()));
         if (purpose == Purpose.ACKNOWLEDGE) {
-            offeredPosition = received();
+            offeredPosition = received;
             circuit.send(Output.of(FrameType.ACK, offeredPosition));
         }
         limitAttachments();

@@ -48,7 +48,7 @@ public final class ExitStream extends StreamEnd {
         attach(circuit);
         probeDue &= circuit.route().isDirect(); // the request shows that its node runs, whatever refuses a probe
         if (open) {
-            circuit.sendAck(Output.of(FrameType.ACK, received()));
+            circuit.sendAck(Output.of(FrameType.ACK, received));
         }
         limitAttachments();
     }

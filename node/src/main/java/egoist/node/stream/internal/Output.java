@@ -7,6 +7,15 @@ public record Output(FrameType type, byte[] bytes, int offset, int length) {
     static final Output RESET = of(FrameType.RESET);
     static final Output LOST = of(FrameType.RESET, new byte[] {1});
 
+    /** Returns the frame that tells the other end how a stream has ended. */
+    static Output last(Outcome outcome) {
+        return switch (outcome) {
+            case CLOSED -> of(FrameType.DONE);
+            case LOST, STOPPED, DENIED -> LOST;
+            default -> RESET;
+        };
+    }
+
     static Output of(FrameType type, byte[] body) {
         return new Output(type, body, 0, body.length);
     }

@@ -21,7 +21,6 @@ public abstract class StreamEnd {
     /** Silence after which the route counts as lost. It exceeds the keep-alive interval. */
     static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(8);
 
-    private static final long ACK_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
     /**
      * The delay before the circuit is closed to signal an abort to a peer with protocol version 1, which accepts no
      * reset after the end of the data. The delay lets a last answer arrive.
@@ -43,6 +42,7 @@ public abstract class StreamEnd {
     private final Application application;
     private final ReplayBuffer replay;
     private final SendWindow window;
+    private final AckSchedule acks = new AckSchedule();
     /** The circuit on which this end sends; null while the stream has no route. */
     @Nullable
     Attachment current;
@@ -50,14 +50,15 @@ public abstract class StreamEnd {
     boolean open;
     boolean resumable;
     boolean finished;
+
+    /** The position up to which this end has received everything. */
+    long received;
+
     /** The last time at which the node at the other end of the stream was known to be reachable. */
     long heardNanos;
 
     private boolean ended;
-    private long received;
-    private long ackSent;
-    private int ackStep = SendWindow.MAX_STEP;
-    private long ackSentNanos;
+
     private boolean delivering;
 
     private boolean endReceived;
@@ -160,11 +161,7 @@ public abstract class StreamEnd {
     }
 
     private void requestWriters() {
-        for (Attachment attachment : attachments) {
-            if (attachment.outPosition != Attachment.UNUSED) {
-                attachment.circuit.requestWriter();
-            }
-        }
+        attachments.forEach(Attachment::requestWriter);
     }
 
     private void updateWindow() {
@@ -232,7 +229,9 @@ public abstract class StreamEnd {
         if (type == FrameType.ACK) {
             acknowledge(body.getLong());
             if (from == current) {
-                readReport(body);
+                gauge.read(body, overlay.nanos());
+                acks.readStep(body);
+                acknowledgeStep();
             }
             return Input.CONSUMED;
         }
@@ -259,16 +258,8 @@ public abstract class StreamEnd {
         return Input.CONSUMED;
     }
 
-    private void readReport(ByteBuffer body) {
-        gauge.read(body, overlay.nanos());
-        if (body.remaining() >= Integer.BYTES) {
-            ackStep = Math.max(1, Math.min(SendWindow.MAX_STEP, body.getInt()));
-            acknowledgeStep();
-        }
-    }
-
     private void acknowledgeStep() {
-        if (received - ackSent >= ackStep) {
+        if (acks.isDue(received)) {
             sendAck();
         }
         if (gauge.isPeerStarved()) {
@@ -307,9 +298,7 @@ public abstract class StreamEnd {
     }
 
     private void unblockReaders() {
-        for (Attachment attachment : attachments) {
-            attachment.circuit.unblock();
-        }
+        attachments.forEach(attachment -> attachment.circuit.unblock());
     }
 
     /** Closes the application's connection once both directions have ended. */
@@ -349,9 +338,9 @@ public abstract class StreamEnd {
 
     private void sendAck() {
         if (resumable && current != null && !current.circuit.hasSentLast()) {
-            ackSent = received;
-            ackSentNanos = overlay.nanos();
-            current.circuit.sendAck(gauge.acknowledgement(received, window.announceStep(), ackSentNanos));
+            long now = overlay.nanos();
+            acks.sent(received, now);
+            current.circuit.sendAck(gauge.acknowledgement(received, window.announceStep(), now));
         }
     }
 
@@ -368,10 +357,6 @@ public abstract class StreamEnd {
     /** Returns whether the application still expects data. */
     boolean isReceiving() {
         return !endReceived && !discarding;
-    }
-
-    long received() {
-        return received;
     }
 
     // The methods below manage the connections (circuits) that the stream uses.
@@ -513,9 +498,7 @@ public abstract class StreamEnd {
         boolean writeBlocked = current != null
                 && (current.circuit.isInWrite() || (window.isFull(isDeaf()) && !gauge.isPeerReadBlocked()));
         boolean reportDue = gauge.tick(replay.end(), writeBlocked, delivering, isReceiving(), now);
-        if (reportDue
-                || received - ackSent >= TransferGauge.TRANSFER_BYTES
-                || (received > ackSent && now - ackSentNanos >= ACK_DELAY_NANOS)) {
+        if (reportDue || acks.isDueAtTick(received, now)) {
             sendAck();
         }
         updateWindow();
@@ -529,13 +512,7 @@ public abstract class StreamEnd {
 
     /** Ends the stream without waiting for the peer. */
     void finish(Outcome reason) {
-        finish(
-                reason,
-                switch (reason) {
-                    case CLOSED -> aborted == null ? Output.of(FrameType.DONE) : Output.RESET;
-                    case LOST, STOPPED, DENIED -> Output.LOST;
-                    default -> Output.RESET;
-                });
+        finish(reason, reason == Outcome.CLOSED && aborted != null ? Output.RESET : Output.last(reason));
     }
 
     /**

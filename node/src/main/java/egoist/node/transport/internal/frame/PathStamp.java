@@ -29,7 +29,7 @@ public final class PathStamp {
      * @param incarnations a number for each relay that changes when the relay restarts
      */
     public static long of(long nowMillis, int counter, List<Long> incarnations) {
-        long nonce = (long) seconds(nowMillis) << Integer.SIZE | (long) (counter & COUNTER_MASK) << MARK_BITS;
+        long nonce = seconds(nowMillis) << Integer.SIZE | (long) (counter & COUNTER_MASK) << MARK_BITS;
         for (int relay = 1; relay < incarnations.size(); relay++) {
             nonce |= incarnations.get(relay) & mask(relay, incarnations.size());
         }
@@ -44,7 +44,7 @@ public final class PathStamp {
      */
     public static boolean isRecent(
             long nonce, int relay, int relays, long incarnation, long nowMillis, long runningMillis) {
-        long age = seconds(nowMillis) - (int) (nonce >> Integer.SIZE);
+        long age = (int) (seconds(nowMillis) - (nonce >> Integer.SIZE)); // the cast lets the seconds wrap around
         boolean marked = ((nonce ^ incarnation) & mask(relay, relays)) == 0;
         return Math.abs(age) <= MAX_AGE_SECONDS && (marked || age < seconds(runningMillis));
     }
@@ -54,7 +54,7 @@ public final class PathStamp {
         return ((1L << width) - 1) << ((relay - 1) * width);
     }
 
-    private static int seconds(long millis) {
-        return (int) TimeUnit.MILLISECONDS.toSeconds(millis);
+    private static long seconds(long millis) {
+        return TimeUnit.MILLISECONDS.toSeconds(millis);
     }
 }

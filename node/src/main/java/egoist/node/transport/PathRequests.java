@@ -1,0 +1,77 @@
+package egoist.node.transport;
+
+import egoist.node.NodeSettings;
+import egoist.node.identity.GlobalId;
+import egoist.node.transport.internal.admission.Membership;
+import egoist.node.transport.internal.frame.PathRequest;
+import egoist.node.transport.internal.frame.PathStamp;
+import egoist.node.transport.internal.link.LinkContext;
+import egoist.node.transport.internal.member.KnownNode;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Signs this node's requests for paths, and checks those of others. Thread-safe. */
+final class PathRequests {
+    private final LinkContext context;
+    private final Membership membership;
+    private final Reach reach;
+    private final AtomicInteger counter = new AtomicInteger(new SecureRandom().nextInt());
+    private final SeenNumbers seen;
+    private final long startNanos;
+
+    PathRequests(LinkContext context, Membership membership, Reach reach) {
+        this.context = context;
+        this.membership = membership;
+        this.reach = reach;
+        this.seen = new SeenNumbers(Duration.ofHours(1), context.clock()::nanos);
+        this.startNanos = context.clock().nanos();
+    }
+
+    /** Returns a new request. The incarnations are those of the relays, as {@link Legs#incarnation} gives them. */
+    PathRequest sign(List<GlobalId> relays, GlobalId exit, List<Long> incarnations) {
+        NodeSettings settings = context.settings();
+        long nonce = PathStamp.of(context.clock().comparedMillis(), counter.incrementAndGet(), incarnations);
+        return PathRequest.sign(settings.credentials().identity(), settings.overlay(), relays, exit, nonce);
+    }
+
+    /** Checks that a request's entry has sent it this way, and only now. May wait a few seconds for the entry's record. */
+    void check(PathRequest path, GlobalId caller) throws IOException, InterruptedException {
+        if (!path.hasStep(caller, context.directory().self().id())) {
+            throw new IOException("a path that does not lead from the caller to this node");
+        }
+        KnownNode entry = membership.awaitAdmission(path.entry(), caller)
+                ? context.directory().record(path.entry())
+                : null;
+        if (entry == null) {
+            context.refuse(
+                    path.entry().toString(), "stream-not-a-member", path.entry().brief() + " is not a member");
+        }
+        if (entry == null
+                || !path.isSignedBy(entry.publicKey(), context.settings().overlay())) {
+            throw new IOException("a path that no member has signed");
+        }
+        if (!isRecent(path) || !seen.isNew(path.entry(), path.nonce())) {
+            throw new IOException("a repeated or outdated request for a path");
+        }
+    }
+
+    /** Only a relay that gets the request from another needs to ask. At the exit, a replay fails in TLS. */
+    private boolean isRecent(PathRequest path) {
+        KnownNode self = context.directory().self();
+        int position = path.relays().indexOf(self.id());
+        return position < 1
+                || !reach.stampsPaths(path.entry())
+                || PathStamp.isRecent(
+                        path.nonce(),
+                        position,
+                        path.relays().size(),
+                        Arrays.hashCode(self.probeKey()),
+                        context.clock().comparedMillis(),
+                        TimeUnit.NANOSECONDS.toMillis(context.clock().nanos() - startNanos));
+    }
+}
