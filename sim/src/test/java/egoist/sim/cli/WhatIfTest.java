@@ -152,6 +152,18 @@ class WhatIfTest {
         Run.egoist("verify", folder.resolve("out").toString()).expect(ExitCodes.OK);
     }
 
+    /** Hidden members in one LAN have round trips to each other, so the simulation does not show the danger. */
+    @Test
+    void whatDeployWouldRefuseIsPassedOver() throws IOException {
+        String delays = overlay(12, 2, false);
+        Files.writeString(
+                folder.resolve("mine.members.csv"),
+                "name,hidden,policy,k\n" + "h,true,,\n".repeat(9) + "o,false,,\n".repeat(3));
+        String said = words(
+                whatIf(delays, "--set=seeds=5", "--set=policies=best-response").out());
+        assertTrue(said.endsWith("it may leave hidden members without links. Keep what runs. "), said);
+    }
+
     @Test
     void aSmallOverlayRunsAKThatItIsTooSmallFor() throws IOException {
         String delays = overlay(5, 2, true);

@@ -123,8 +123,11 @@ class AdvicePropertyTest {
                         .put("hidden", member < overlay.hidden));
         assertEquals(Optional.empty(), new DeploymentPlan(flags, null, deployment).danger(), context);
 
-        JsonNode again = ask(overlay, studied.get(random.nextInt(SEEDS)), words[4], advisedK, out);
-        assertEquals("keep", again.path("action").asString(), context + ", then " + again);
+        // The members run the new policy, with their earlier links or with its own.
+        for (Set<Link> present : List.of(links, studied.get(random.nextInt(SEEDS)))) {
+            JsonNode again = ask(overlay, present, words[4], advisedK, out);
+            assertEquals("keep", again.path("action").asString(), context + ", then " + again);
+        }
         return true;
     }
 
