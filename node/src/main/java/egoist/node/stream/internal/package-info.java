@@ -3,12 +3,12 @@
  *
  * <ul>
  *   <li>Data path: {@code StreamEnd} with its {@code ReplayBuffer}, and {@code CircuitEnd}. An {@code Attachment} joins the two.
- *       {@code StreamMemory} holds the node's budget.
+ *       {@code SendWindow} and {@code AckSchedule} control the flow, within the budget of {@code StreamMemory}.
  *   <li>Entry: {@code EntryStreams} owns the {@code EntryStream}s. A stream's {@code RouteSearch} gets routes from {@code
  *       RouteSelector}, their timing from {@code RouteAttempts}, and circuits from {@code CircuitPool}. {@code StreamSteering}
  *       moves open streams to better routes, from what {@code TransferGauge} and {@code StreamActivity} observe.
  *   <li>Paths over the links: {@code LinkRoutes} finds them, a {@code Detour} ends when a shorter kind of route works, and
- *       {@code RouteChecks} finds out whether a member has any route.
+ *       {@code RouteChecks} finds out whether a member has any route. All share {@code RouteFailures}.
  *   <li>Exit: {@code ExitStreams} owns the {@code ExitStream}s and limits idle circuits.
  *   <li>Ports to the outside: {@code Overlay}, {@code Application} and {@code CircuitEnd.Io}.
  * </ul>
