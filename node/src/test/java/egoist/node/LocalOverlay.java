@@ -263,7 +263,7 @@ final class LocalOverlay implements AutoCloseable {
                 }
             }
         };
-        Node node = Node.start(settings, keep, lens);
+        Node node = Node.startIn(lens::apply, settings, keep);
         nodes.add(node);
         return node;
     }
