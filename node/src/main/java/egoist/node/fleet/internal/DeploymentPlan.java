@@ -5,13 +5,13 @@ import egoist.config.GivenSetting;
 import egoist.config.internal.Messages;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.internal.ConfigSource;
-import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.internal.Deployment;
 import egoist.node.internal.LinkSettings;
 import egoist.node.wire.DeployedLinks;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.policy.WiringPolicies;
+import egoist.protocol.policy.internal.HiddenMembers;
 import egoist.protocol.policy.internal.InLinkLimit;
 import java.util.List;
 import java.util.Map;
@@ -137,14 +137,11 @@ public final class DeploymentPlan {
         PeerConfig config = recipe.config();
         int accepted = InLinkLimit.withFullView(config.policy(), config.degree());
         String members = "the overlay has " + Messages.count(hidden, "hidden member") + " and " + open + " open, and ";
-        if (open == 0 || hidden == 0) {
-            return Optional.empty();
-        }
-        if (!DegreeNotes.isBothWays(recipe) && hidden > open * config.degree()) {
+        HiddenMembers reach = new HiddenMembers(hidden, open);
+        if (reach.exceedOneWayLinks(config)) {
             return Optional.of(members + "with one-way links an open member leads to only " + config.degree());
         }
-        // The others may take all the room before the last one asks.
-        return (hidden - 1L) * Math.min(open, config.degree()) >= (long) open * accepted
+        return reach.exceedInLinks(config)
                 ? Optional.of(members + "an open member accepts only " + Messages.count(accepted, "link"))
                 : Optional.empty();
     }
