@@ -1,6 +1,7 @@
-"""Uses the node of one member of HistoriesTest: traffic.py MEMBER MEMBERS.
+"""Uses the node of one member of HistoriesTest: traffic.py MEMBER MEMBERS durable|plain.
 
 Each success sets the time of a file such as tcp-1-2 to the moment at which the attempt began.
+The file ledger-1 lists the durable messages that member 1 has published, and what its session got.
 """
 
 import contextlib
@@ -15,9 +16,11 @@ from collections.abc import Callable
 from pathlib import Path
 
 SELF, MEMBERS = int(sys.argv[1]), int(sys.argv[2])
+DURABLE = sys.argv[3] == "durable"
 HOST = "127.0.0.1"
 SERVICE = 7000  # the port SERVICE + N is forwarded to the service of member N
 PAUSE_SECONDS = 6
+GAPS: set[tuple[str, str]] = set()
 
 
 def record(name: str, began: float) -> None:
@@ -25,6 +28,11 @@ def record(name: str, began: float) -> None:
     draft.touch()
     os.utime(draft, (began, began))
     draft.replace(name)
+
+
+def note(kind: str, seconds: float, *details: str) -> None:
+    with Path(f"ledger-{SELF}").open("a") as ledger:
+        ledger.write(" ".join([kind, str(int(seconds * 1000)), *details]) + "\n")
 
 
 def request(method: str, path: str, body: str | None = None) -> http.client.HTTPResponse:
@@ -35,7 +43,11 @@ def request(method: str, path: str, body: str | None = None) -> http.client.HTTP
 
 
 def publish() -> None:
-    request("POST", "/v1/publish?topic=times", f"{SELF} {time.time()}").read()
+    now = time.time()
+    response = request("POST", f"/v1/publish?topic=times&durable={json.dumps(DURABLE)}", f"{SELF} {now}")
+    response.read()
+    if DURABLE and response.status < http.HTTPStatus.MULTIPLE_CHOICES:
+        note("published", now)
 
 
 def subscribe() -> None:
@@ -44,6 +56,28 @@ def subscribe() -> None:
         if event.get("topic") == "times" and "text" in event:
             source, sent = event["text"].split()
             record(f"message-{source}-{SELF}", float(sent))
+
+
+def read_session() -> None:
+    kind, event_id = "", ""
+    for line in request("GET", "/v1/subscribe?topic=times&session=ledger"):
+        field, _, value = line.decode().strip().partition(": ")
+        if field == "event":
+            kind = value
+        elif field == "id":
+            event_id = value
+        elif field == "data":
+            event = json.loads(value)
+            if kind == "subscribed":
+                note("subscribed", time.time())
+            elif kind == "gap" and (event_id, value) not in GAPS:  # a session repeats what is not acknowledged
+                GAPS.add((event_id, value))
+                note("gap", time.time(), event.get("sourceName", ""), event["reason"])
+            elif "text" in event:
+                source, sent = event["text"].split()
+                note("received", float(sent), source)
+        elif not field:
+            kind = ""
 
 
 def serve_tcp() -> None:
@@ -83,6 +117,8 @@ def repeat(work: Callable[..., None], *arguments: object) -> None:
 def main() -> None:
     for work in (publish, subscribe, serve_tcp, serve_udp):
         threading.Thread(target=repeat, args=(work,)).start()
+    if DURABLE:
+        threading.Thread(target=repeat, args=(read_session,)).start()
     for member in set(range(1, MEMBERS + 1)) - {SELF}:
         for protocol in ("tcp", "udp"):
             threading.Thread(target=repeat, args=(use, protocol, member)).start()

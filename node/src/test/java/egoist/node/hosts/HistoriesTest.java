@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Checks on real nodes, with their default timers, that an overlay which can be connected is connected two epochs after
  * any {@link History}. All pairs must then have a path of links and get each other's messages. A TCP and a UDP service
- * must answer between all pairs that can connect, directly or through an open relay.
+ * must answer between all pairs that can connect, directly or through an open relay. With an authority, all must have
+ * their renewals and its latest orders, and each durable message or a gap with a cause.
  */
 @Tag("live")
 class HistoriesTest {
@@ -31,7 +32,7 @@ class HistoriesTest {
     private static IntStream seeds() {
         String given = System.getProperty("egoist.histories.seeds");
         return given == null
-                ? IntStream.range(0, Effort.cases(2, 40))
+                ? IntStream.range(-Effort.cases(1, 10), Effort.cases(2, 40))
                 : Arrays.stream(given.split(",")).mapToInt(Integer::parseInt);
     }
 
@@ -51,8 +52,9 @@ class HistoriesTest {
 
     private long run(int seed) throws Exception {
         try (Hosts hosts = new Hosts(Files.createDirectory(directory.resolve("seed" + seed)))) {
-            long seconds = new HistoryRun(new History(seed), hosts).run();
-            System.out.printf("seed %d: everything works %d s after the last change%n", seed, seconds);
+            HistoryRun run = new HistoryRun(new History(seed), hosts);
+            long seconds = run.run();
+            System.out.printf("seed %d: everything works %d s after the last change; %s%n", seed, seconds, run);
             return seconds;
         } catch (Exception | AssertionError e) {
             System.out.printf("seed %d: %s%n", seed, e);

@@ -20,6 +20,10 @@ import java.util.stream.IntStream;
  * new connections, and may remain. Before that minute, two members swap addresses, one is reinstalled, a stranger gets
  * one's address, or all restart with losses that are months old. Most histories join through a host name with several
  * addresses.
+ *
+ * <p>A negative seed has a shared key and plain messages. Any other has durable messages and an authority, which renews the
+ * certificates, deploys, withdraws an invitation and may remove the last member. Half of those overlays are chains, in which
+ * each member reaches only the two beside it.
  */
 final class History {
     static final int SECONDS = 60;
@@ -28,6 +32,12 @@ final class History {
     static final int BEFORE = -1;
 
     private static final int NEVER = Integer.MAX_VALUE;
+
+    final boolean certified;
+    final boolean chain;
+
+    /** The member that is removed, or 0. */
+    final int removed;
 
     final int size;
     final int founders;
@@ -49,6 +59,7 @@ final class History {
 
     private final SplittableRandom random;
     private final List<Integer> bootstraps = new ArrayList<>();
+    private final List<Integer> renewalSeconds = new ArrayList<>();
     private final List<Cut> cuts = new ArrayList<>();
 
     enum Action {
@@ -57,7 +68,14 @@ final class History {
         CRASH,
         PAUSE,
         RESUME,
-        CHANGE_CUTS
+        CHANGE_CUTS,
+        /** A member that has crashed starts from its backup. */
+        RESTORE,
+        DEPLOY,
+        /** The authority deploys a policy of a later version. */
+        DEPLOY_UNKNOWN,
+        REMOVE,
+        WITHDRAW
     }
 
     /** What happens to the founders' machines after they have met, and before the events. */
@@ -67,7 +85,9 @@ final class History {
         /** A member moves, and a node with another key gets its address. */
         STRANGER,
         /** All restart, and their files say that they lost each other months ago. */
-        MONTHS_APART
+        MONTHS_APART,
+        /** A member is stopped for a backup, which it later returns to. */
+        BACKUP
     }
 
     record Event(int second, Action action, int member) {}
@@ -104,16 +124,29 @@ final class History {
 
     History(long seed) {
         random = new SplittableRandom(seed);
-        size = Math.max(random.nextInt(2, 7), random.nextInt(2, 7));
+        certified = seed >= 0;
+        chain = certified && seed % 2 == 0;
+        size = chain ? random.nextInt(4, 7) : Math.max(random.nextInt(2, 7), random.nextInt(2, 7));
+        removed = certified && size > (chain ? 4 : 2) && random.nextBoolean() ? size : 0;
         founders = Math.max(2, size - random.nextInt(3));
         bothWays = random.nextBoolean();
         busy = random.nextBoolean();
         relays = someMembers();
+        incident = Incident.values()[Math.floorMod(seed, Incident.values().length)];
+        affected = shuffled(members().subList(0, founders));
         for (int member : members()) {
-            bootstraps.add(member == 1 ? 0 : random.nextInt(1, member));
+            bootstraps.add(member == 1 || chain ? member - 1 : random.nextInt(1, member));
+            renewalSeconds.add(random.nextInt(2 * SECONDS));
             drawEvents(member);
+            if (chain && member + 2 <= size) {
+                cuts.add(
+                        new Cut(Filter.ALL, List.of(member), members().subList(member + 1, size), true, BEFORE, NEVER));
+            }
         }
-        for (int wanted = random.nextInt(2, 7); cuts.size() < wanted; ) {
+        if (certified) {
+            drawOrders();
+        }
+        for (int wanted = cuts.size() + random.nextInt(2, 7); cuts.size() < wanted; ) {
             cuts.add(drawCut());
             if (!canBeConnected()) {
                 cuts.remove(cuts.size() - 1);
@@ -127,9 +160,7 @@ final class History {
         // If some pairs cannot connect, one member may need a link to every other.
         boolean allConnect = members().stream().allMatch(a -> members().stream().allMatch(b -> connects(a, b)));
         k = !allConnect ? 6 : bothWays ? 4 : 2;
-        incident = Incident.values()[Math.floorMod(seed, Incident.values().length)];
         named = random.nextBoolean() || incident == Incident.SWAPPED_ADDRESSES || incident == Incident.STRANGER;
-        affected = shuffled(members().subList(0, founders));
     }
 
     <T> List<T> shuffled(List<T> items) {
@@ -140,6 +171,21 @@ final class History {
 
     List<Integer> members() {
         return IntStream.rangeClosed(1, size).boxed().toList();
+    }
+
+    /** Returns the members that are not removed. */
+    List<Integer> remaining() {
+        return members().stream().filter(member -> member != removed).toList();
+    }
+
+    /** Returns the member that is reinstalled or restored, or 0. */
+    int withLostData() {
+        return incident == Incident.REINSTALLATION || incident == Incident.BACKUP ? affected.get(0) : 0;
+    }
+
+    /** Returns when a member's certificate is due, counted from before the founders start. */
+    int renewalSecond(int member) {
+        return renewalSeconds.get(member - 1);
     }
 
     /** Returns the member through which another joins, or 0 for the first. */
@@ -159,11 +205,25 @@ final class History {
         int start = random.nextInt(SECONDS - 10);
         if (member > founders) {
             events.add(new Event(start, Action.START, member));
+        } else if (incident == Incident.BACKUP && member == affected.get(0)) {
+            events.add(new Event(start, Action.CRASH, member));
+            events.add(new Event(random.nextInt(start + 1, SECONDS), Action.RESTORE, member));
         } else if (random.nextBoolean()) {
             Action action = pick(List.of(Action.STOP, Action.CRASH, Action.PAUSE));
             Action end = action == Action.PAUSE ? Action.RESUME : Action.START;
             events.add(new Event(start, action, member));
             events.add(new Event(random.nextInt(start + 1, SECONDS), end, member));
+        }
+    }
+
+    private void drawOrders() {
+        for (int left = random.nextInt(1, 4); left > 0; left--) {
+            Action action = random.nextInt(3) == 0 ? Action.DEPLOY_UNKNOWN : Action.DEPLOY;
+            events.add(new Event(random.nextInt(SECONDS), action, 1));
+        }
+        events.add(new Event(random.nextInt(SECONDS), Action.WITHDRAW, 1));
+        if (removed != 0) {
+            events.add(new Event(random.nextInt(SECONDS), Action.REMOVE, removed));
         }
     }
 
@@ -189,15 +249,17 @@ final class History {
 
     /** Returns whether every member can join, and the founders can connect in the end. */
     private boolean canBeConnected() {
+        List<Integer> staying =
+                remaining().stream().filter(member -> member <= founders).toList();
         Set<Integer> reached = new HashSet<>(Set.of(1));
         for (int round = 1; round < founders; round++) {
-            for (int member : members().subList(0, founders)) {
+            for (int member : staying) {
                 if (reached.stream().anyMatch(other -> connects(member, other))) {
                     reached.add(member);
                 }
             }
         }
-        return reached.size() == founders
+        return reached.size() == staying.size()
                 && members().stream()
                         .allMatch(member -> dials(member, bootstrap(member), member > founders ? SECONDS : BEFORE));
     }

@@ -1,5 +1,7 @@
 package egoist.node.hosts;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import tools.jackson.databind.JsonNode;
 
 /** Plays a {@link History} on real nodes, each with the program {@code traffic.py} beside it. */
 final class HistoryRun {
@@ -24,6 +27,7 @@ final class HistoryRun {
     /** The time within which a node stores the members that it has met. */
     private static final long STORE_MILLIS = 7000;
 
+    private static final String LAST_INVITATION = "invited-after";
     private static final String SEEDS = "seeds.test";
     private static final Path TRAFFIC = Path.of("src/test/python/traffic.py").toAbsolutePath();
 
@@ -32,10 +36,19 @@ final class HistoryRun {
     private final Map<Integer, HostNode> nodes = new TreeMap<>();
     private final Map<Integer, String> appliedRules = new TreeMap<>();
     private final Map<Integer, String> moved = new TreeMap<>();
-    private long changedMillis;
+    private final MessageLedger ledger;
 
-    HistoryRun(History history, Hosts hosts) {
+    /** Null with a shared key. */
+    private final HistoryAuthority authority;
+
+    private long changedMillis;
+    private long reinstalledMillis;
+
+    HistoryRun(History history, Hosts hosts) throws Exception {
         this.history = history;
+        this.ledger = new MessageLedger(history);
+        this.authority =
+                history.certified ? new HistoryAuthority(history, hosts.directory, Duration.ofSeconds(1)) : null;
         this.hosts = hosts;
     }
 
@@ -66,9 +79,76 @@ final class HistoryRun {
         }
         // Until then, a connection that the last cut has broken may still count as a link.
         Thread.sleep(FRESH_MILLIS);
-        await(() -> missingMessages(history.size));
+        await(() -> missingMessages(history.remaining().size()));
         useServices();
-        return await(this::missing) / 1000;
+        long seconds = await(this::missing) / 1000;
+        if (history.certified) {
+            checkOrdersAndMessages();
+        }
+        return seconds;
+    }
+
+    private void checkOrdersAndMessages() throws Exception {
+        changed("the overlay has calmed down");
+        await(this::missingOrders);
+        // A node counts an outage until it has noticed its end.
+        Thread.sleep(STORE_MILLIS);
+        authority.invite(LAST_INVITATION);
+        authority.remove(LAST_INVITATION);
+        changed("an invitation is withdrawn");
+        await(this::missingOrders);
+        long until = System.currentTimeMillis();
+        await(() -> missingMessages(history.remaining().size()));
+        await(() -> readLedger().missing(until));
+        assertEquals(List.of(), readLedger().causeless(), () -> history + "\nlogs: " + hosts.directory);
+    }
+
+    private List<String> missingOrders() throws InterruptedException {
+        List<String> missing = new ArrayList<>();
+        for (int member : history.remaining()) {
+            HostNode node = nodes.get(member);
+            Instant end = node.get("/v1/members")
+                    .path("members")
+                    .valueStream()
+                    .filter(one -> one.path("self").asBoolean())
+                    .map(one -> Instant.parse(one.path("certificateEnds").asString()))
+                    .findAny()
+                    .orElse(Instant.EPOCH);
+            List<Long> lists = node.get("/v1/revocations")
+                    .path("lists")
+                    .valueStream()
+                    .map(JsonNode::asLong)
+                    .toList();
+            missing.addAll(authority.missing(member, node.get("/v1/deployment"), lists, end));
+        }
+        return missing;
+    }
+
+    /** Adds the lines that {@code traffic.py} has written. */
+    private MessageLedger readLedger() throws IOException {
+        for (int member : history.members()) {
+            Path file = hosts.directory.resolve("ledger-" + member);
+            for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+                String[] words = line.split(" ", -1);
+                long millis = Long.parseLong(words[1]);
+                switch (words[0]) {
+                    case "published" -> ledger.published(member, millis);
+                    case "received" -> ledger.received(member, Integer.parseInt(words[2]), millis);
+                    case "gap" -> ledger.gap(member, words[2], words[3], millis);
+                    default -> {
+                        if (member != history.withLostData() || millis > reinstalledMillis) {
+                            ledger.subscribed(member, millis);
+                        }
+                    }
+                }
+            }
+        }
+        return ledger;
+    }
+
+    @Override
+    public String toString() {
+        return ledger.toString();
     }
 
     private String address(int member) {
@@ -91,7 +171,7 @@ final class HistoryRun {
         List<Integer> stopped = switch (history.incident) {
             case MONTHS_APART -> history.affected;
             case SWAPPED_ADDRESSES -> history.affected.subList(0, 2);
-            case REINSTALLATION, STRANGER -> List.of(first);
+            case REINSTALLATION, STRANGER, BACKUP -> List.of(first);
         };
         for (int member : stopped) {
             nodes.get(member).kill();
@@ -109,6 +189,7 @@ final class HistoryRun {
                         .start();
             }
             case MONTHS_APART -> ageContacts();
+            case BACKUP -> Hosts.run("cp", "-a", path("n" + first), path("backup"));
         }
         hosts.flushNeighbours();
         applyCuts(History.BEFORE);
@@ -119,6 +200,17 @@ final class HistoryRun {
         changed(history.incident + " " + stopped);
     }
 
+    private String path(String name) {
+        return hosts.directory.resolve(name).toString();
+    }
+
+    private void restore(HostNode node) throws Exception {
+        node.kill();
+        Files.move(hosts.directory.resolve(node.name), hosts.directory.resolve("old-disk"));
+        Files.move(hosts.directory.resolve("backup"), hosts.directory.resolve(node.name));
+        node.start();
+    }
+
     private void move(int member, String address) throws Exception {
         hosts.noAddress(hosts.namespace("n" + member), address(member) + "/24");
         hosts.address(hosts.namespace("n" + member), address + "/24");
@@ -127,6 +219,7 @@ final class HistoryRun {
 
     private void reinstall(int member) throws Exception {
         Files.move(hosts.directory.resolve("n" + member), hosts.directory.resolve("old-disk"));
+        reinstalledMillis = System.currentTimeMillis();
         for (int other : others(member, history.founders)) {
             // A node pins the name again for as long as it takes the old member for alive.
             HostNode node = nodes.get(other);
@@ -153,19 +246,33 @@ final class HistoryRun {
             forwards.add("700%1$d -> n%1$d:7000, 700%1$d/udp -> n%1$d:7000".formatted(other));
         }
         String bootstrap = member == 1 ? "" : address(history.bootstrap(member)) + ":61223";
-        HostNode node = hosts.node(host, "n" + member, history.named ? SEEDS : bootstrap)
-                .with("policy", history.bothWays ? "{policy: best-response, links: both-ways}" : "best-response")
-                .with("k", Integer.toString(history.k))
+        HostNode node = hosts.stranger(host, "n" + member, history.named ? SEEDS : bootstrap)
                 .with("topics", "times from all")
                 .with("expose", "7000 to all, 7000/udp to all")
                 .with("forward", forwards.toString())
                 .with("relay", history.relays.contains(member) ? "all" : "nobody")
                 .with("log.level", "debug")
                 .with("log.access", "false");
+        if (history.certified) {
+            authority.settings(member).forEach(node::with);
+        } else {
+            node.with("security.overlay-key-file", "overlay.key")
+                    .with("policy", history.bothWays ? "{policy: best-response, links: both-ways}" : "best-response")
+                    .with("k", Integer.toString(history.k));
+        }
         nodes.put(member, node);
         hosts.serve(
                 "traffic" + member,
-                List.of("ip", "netns", "exec", host, "python3", TRAFFIC.toString(), "" + member, "" + history.size));
+                List.of(
+                        "ip",
+                        "netns",
+                        "exec",
+                        host,
+                        "python3",
+                        TRAFFIC.toString(),
+                        "" + member,
+                        "" + history.size,
+                        history.certified ? "durable" : "plain"));
     }
 
     private List<Integer> others(int member, int upTo) {
@@ -187,6 +294,8 @@ final class HistoryRun {
             case PAUSE -> node.signal("STOP");
             case RESUME -> node.signal("CONT");
             case CHANGE_CUTS -> applyCuts(event.second());
+            case RESTORE -> restore(node);
+            case DEPLOY, DEPLOY_UNKNOWN, WITHDRAW, REMOVE -> authority.play(event, ledger);
         }
         changed(event.toString());
     }
@@ -237,7 +346,7 @@ final class HistoryRun {
 
     private void saveStates() throws Exception {
         for (HostNode node : nodes.values()) {
-            for (String page : List.of("status", "members", "neighbors")) {
+            for (String page : List.of("status", "members", "neighbors", "deployment", "revocations")) {
                 Files.writeString(
                         hosts.directory.resolve(node.name + "-" + page + ".json"),
                         node.get("/v1/" + page).toString());
@@ -256,15 +365,17 @@ final class HistoryRun {
     }
 
     private List<String> missing() throws InterruptedException {
+        int size = history.remaining().size();
         List<Integer> openRelays = new ArrayList<>();
         for (int relay : history.relays) {
-            if (!nodes.get(relay).get("/v1/status").path("hidden").asBoolean(false)) {
+            if (relay <= size
+                    && !nodes.get(relay).get("/v1/status").path("hidden").asBoolean(false)) {
                 openRelays.add(relay);
             }
         }
-        List<String> missing = missingMessages(history.size);
-        for (int from : history.members()) {
-            for (int to : others(from, history.size)) {
+        List<String> missing = missingMessages(size);
+        for (int from : history.remaining()) {
+            for (int to : others(from, size)) {
                 if (history.connects(from, to)
                         || openRelays.stream()
                                 .anyMatch(relay -> history.connects(from, relay) && history.connects(relay, to))) {
@@ -277,8 +388,8 @@ final class HistoryRun {
     }
 
     private List<String> missingPaths() throws InterruptedException {
-        for (int from : history.members()) {
-            for (int to : others(from, history.size)) {
+        for (int from : history.remaining()) {
+            for (int to : others(from, history.remaining().size())) {
                 String id = nodes.get(to).get("/v1/status").path("id").asString("");
                 if (!nodes.get(from).get("/v1/path?to=" + id).path("reachable").asBoolean(false)) {
                     return List.of("path-" + from + "-" + to);
