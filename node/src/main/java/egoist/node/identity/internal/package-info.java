@@ -1,6 +1,7 @@
 /**
- * Removal of members from an overlay with a certificate authority. {@code AuthorityFolder} signs a
- * {@code RevocationList}, and each member keeps the lists that it receives in its {@code RevocationStore}.
+ * What a certificate authority signs for its overlay: renewals, revocation lists and deployments. {@code AuthorityFolder} keeps
+ * its records. Each member keeps the lists and deployments that it receives in a {@code SignedStore}, for which
+ * {@code RevocationStore} and {@code DeploymentStore} supply the formats.
  */
 @NullMarked
 package egoist.node.identity.internal;
