@@ -38,7 +38,7 @@ import egoist.node.view.Seed;
 import egoist.node.view.Traffic;
 import egoist.node.view.internal.Problems;
 import egoist.node.view.route.internal.MissingRoute;
-import egoist.protocol.Environment;
+import egoist.node.view.route.internal.WaitingStream;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.StateMachine;
 import egoist.protocol.annotation.Internal;
@@ -48,7 +48,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 
 /** A running node: one peer, its links and its threads. Safe for use by many threads. */
 public final class Node implements NodeView, AutoCloseable {
@@ -88,7 +87,7 @@ public final class Node implements NodeView, AutoCloseable {
         this.threads = new NodeThreads(settings.credentials().identity().name(), counters, announcer);
         this.lifetime = new Lifetime(settings, data, threads, announcer);
         this.clock = lifetime.clock();
-        ToDriver toDriver = new ToDriver(this::measured);
+        ToDriver toDriver = new ToDriver(announcer);
         try {
             this.transport = new NodeTransport(settings, counters, threads, clock, announcer, toDriver);
         } catch (IOException | RuntimeException | Error e) {
@@ -107,14 +106,11 @@ public final class Node implements NodeView, AutoCloseable {
             this.driver = new PeerDriver(threads, clock, counters, machine.setup(snapshots::nameOf), outputs);
             this.policyChange = new PolicyChange(machine, driver, threads, announcer);
             this.survey = new Survey(transport, driver);
-            toDriver.connect(driver, survey);
-            transport.reuse(snapshots::isUnknown);
-            transport.searchPathsWith(
-                    new LatestLinks(snapshots::latest, settings.peer().metric())::relaysTo);
+            PeerDistances distances = new PeerDistances(transport, driver);
+            toDriver.connect(driver, survey, distances, transport);
+            snapshots.serveTransport(settings.peer().metric());
             harness.members().forEach(transport::reserve);
             harness.attach(transport.endpoint(), driver::run);
-            PeerDistances distances = new PeerDistances(transport, driver);
-            toDriver.connect(distances);
             this.streams = NodeStreams.open(
                     settings, transport, threads, () -> snapshots.now(driver), distances, rules, announcer);
             this.topics = new NodeTopics(
@@ -134,10 +130,6 @@ public final class Node implements NodeView, AutoCloseable {
             }
             throw e;
         }
-    }
-
-    private void measured(int from, long roundTripMicros) {
-        announcer.roundTrip(transport.global(from).toString(), roundTripMicros);
     }
 
     /**
@@ -236,15 +228,6 @@ public final class Node implements NodeView, AutoCloseable {
     @Internal
     public static Node start(NodeSettings settings, NodeListener listener, StreamRules announced) throws IOException {
         return NodeStart.of(settings, StoreLimits.DEFAULT, listener, Harness.NONE, announced);
-    }
-
-    /**
-     * Starts a node for a test. The function {@code lens} wraps the interface through which the node's peer sends
-     * messages, so that the test can make the node misbehave.
-     */
-    static Node start(NodeSettings settings, NodeListener listener, UnaryOperator<Environment> lens)
-            throws IOException {
-        return startIn(lens::apply, settings, listener);
     }
 
     /**
@@ -484,6 +467,11 @@ public final class Node implements NodeView, AutoCloseable {
     }
 
     @Override
+    public List<WaitingStream> waitingStreams() {
+        return streams.waiting();
+    }
+
+    @Override
     public List<MissingRoute> missingRoutes() {
         return streams.missingRoutes(snapshots.now(driver).members());
     }
@@ -515,8 +503,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public LocalHealth localHealth() {
-        int patience = snapshots.now(driver).peer().patience();
-        return new LocalHealth(driver.lateMicros(), driver.stalledMicros(), patience);
+        return snapshots.localHealth(driver);
     }
 
     @Override

@@ -6,6 +6,7 @@ import egoist.node.internal.LinkSettings;
 import egoist.node.topic.Connectivity;
 import egoist.node.transport.NodeTransport;
 import egoist.node.transport.WallClock;
+import egoist.node.view.LocalHealth;
 import egoist.node.view.NodeStatus;
 import egoist.node.view.internal.MixedMetrics;
 import egoist.protocol.PeerRecipe;
@@ -128,10 +129,15 @@ final class SnapshotKeeper {
         return connectivity;
     }
 
-    /** Returns the latest snapshot without waiting, or null before the first. */
-    @Nullable
-    NodeSnapshot latest() {
-        return latest;
+    /** Lets the transport find unused local ids and paths of links in the snapshots, without ever waiting for one. */
+    void serveTransport(String metric) {
+        transport.reuse(this::isUnknown);
+        transport.searchPathsWith(new LatestLinks(() -> latest, metric)::relaysTo);
+    }
+
+    LocalHealth localHealth(PeerDriver driver) {
+        return new LocalHealth(
+                driver.lateMicros(), driver.stalledMicros(), now(driver).peer().patience());
     }
 
     /** Returns the latest snapshot. If there is none yet, waits for the driver's thread to take one. */

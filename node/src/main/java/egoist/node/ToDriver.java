@@ -2,8 +2,10 @@ package egoist.node;
 
 import egoist.node.driver.PeerDriver;
 import egoist.node.transport.Delivery;
+import egoist.node.transport.NodeTransport;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.RttVector;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,37 +13,25 @@ import org.jspecify.annotations.Nullable;
  * created after the network transport, and input that arrives before the driver exists is dropped.
  */
 final class ToDriver implements Delivery {
-    private final Measured measured;
+    private final Announcer announcer;
+    private volatile IntFunction<String> ids = local -> "";
     private volatile @Nullable PeerDriver driver;
     private volatile @Nullable Survey survey;
     private volatile @Nullable PeerDistances distances;
 
-    /** Receives the round-trip time of every answered ping. */
-    interface Measured {
-        void roundTrip(int from, long micros);
-    }
-
-    ToDriver(Measured measured) {
-        this.measured = measured;
+    ToDriver(Announcer announcer) {
+        this.announcer = announcer;
     }
 
     /**
-     * Starts forwarding inputs to the driver.
-     *
-     * @param asking receives the link costs that other members report
+     * Starts forwarding inputs to the driver. A member's reported link costs go to {@code ofStreams} if they answer one of its
+     * requests for choosing relays, and otherwise to the {@link Survey}, which collects costs for the API.
      */
-    void connect(PeerDriver made, Survey asking) {
-        driver = made;
+    void connect(PeerDriver made, Survey asking, PeerDistances ofStreams, NodeTransport transport) {
+        ids = transport::text;
+        distances = ofStreams;
         survey = asking;
-    }
-
-    /**
-     * Sets the component that requests round-trip times for choosing relays. A member's reported link costs go to that
-     * component if they answer one of its requests, and otherwise to the {@link Survey}, which collects costs for the
-     * API.
-     */
-    void connect(PeerDistances asking) {
-        distances = asking;
+        driver = made;
     }
 
     @Override
@@ -63,7 +53,7 @@ final class ToDriver implements Delivery {
         PeerDriver made = driver;
         if (made != null) {
             made.pong(from, roundTripMicros, loadThousandths, anew);
-            measured.roundTrip(from, roundTripMicros);
+            announcer.roundTrip(ids.apply(from), roundTripMicros);
         }
     }
 

@@ -53,9 +53,12 @@ class FailedStartTest {
     void onThePeer() throws Exception {
         assertThrows(
                 IllegalStateException.class,
-                () -> Node.start(settings.withJournal(directory.resolve("journal")), event -> {}, environment -> {
-                    throw new IllegalStateException("no peer");
-                }));
+                () -> Node.startIn(
+                        environment -> {
+                            throw new IllegalStateException("no peer");
+                        },
+                        settings.withJournal(directory.resolve("journal")),
+                        event -> {}));
         assertReleased();
     }
 

@@ -9,6 +9,7 @@ import egoist.node.client.internal.NodeExitCodes;
 import egoist.node.client.internal.RolloutReport;
 import egoist.node.client.internal.RunningNode;
 import egoist.node.config.NodeConfig;
+import egoist.node.config.NodeFormat;
 import egoist.node.config.internal.ConfigSource;
 import egoist.node.demo.internal.TrialFolder;
 import egoist.node.doctor.internal.DegreeNotes;
@@ -132,8 +133,10 @@ final class DeployCommand implements Callable<Integer> {
         given.keySet().removeIf(key -> key.matches(LOCATING));
         for (String key : given.keySet()) {
             if (!List.of("policy", "k").contains(key)) {
-                throw new UserError("a deployment carries only --policy, with its options in braces, and --k. Set "
-                        + key + " in each member's node.yaml");
+                boolean known = NodeFormat.settings().stream()
+                        .anyMatch(one -> one.path().equals(key));
+                throw new UserError("a deployment carries only --policy, with its options in braces, and --k"
+                        + (known ? ". Set " + key + " in each member's node.yaml" : ", not " + key));
             }
         }
         if (given.isEmpty() != check) {

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Knows the paths of links to the members that this node cannot connect to, and keeps their records current. Unlike a stream's,
@@ -51,8 +52,8 @@ final class DistantMembers {
     }
 
     /** Returns the relays for a frame to a member; empty if the frame should take a connection of its own. */
-    List<GlobalId> relaysTo(KnownNode node) {
-        if (isConnected(node)) {
+    List<GlobalId> relaysTo(@Nullable KnownNode node) {
+        if (node == null || isConnected(node)) {
             return List.of();
         }
         long now = nanoClock.getAsLong();

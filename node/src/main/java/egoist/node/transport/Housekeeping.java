@@ -39,6 +39,7 @@ final class Housekeeping {
     private final ProbeSocket probes;
     private final StoredReach storedReach;
     private final RefusedCallers refusedCallers;
+    private final DistantMembers distant;
     private int rounds;
 
     interface FileWork {
@@ -54,7 +55,9 @@ final class Housekeeping {
             DialSchedule schedule,
             LostMembers lost,
             ProbeSocket probes,
-            LinkTransport links) {
+            LinkTransport links,
+            DistantMembers distant) {
+        this.distant = distant;
         this.refusedCallers = links.refusedCallers();
         this.probes = probes;
         this.schedule = schedule;
@@ -97,6 +100,7 @@ final class Housekeeping {
         reach.poll();
         schedule.poll();
         outbound.retry();
+        distant.poll();
         reportContacts();
     }
 

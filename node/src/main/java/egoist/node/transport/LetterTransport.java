@@ -136,19 +136,21 @@ final class LetterTransport {
         return relay(node, first, relays, body);
     }
 
-    /** Sends a request for link costs, or its answer, if the receiver is distant. Returns whether it is. */
+    /** Sends a request for link costs, or its answer, over a path of links if the receiver needs one. Returns whether it has. */
     boolean route(int to, Message message) {
         return route(to, () -> encode(message));
     }
 
-    /** Does the same for a frame of the renewal of certificates. */
-    boolean route(int to, Outgoing renewal) {
-        return route(to, () -> Arrays.copyOfRange(renewal.frame(), Frames.HEADER, renewal.frame().length));
+    /** Sends a frame of the renewal of certificates to a member at any distance. */
+    void sendRenewal(int to, Outgoing renewal) {
+        if (!route(to, () -> Arrays.copyOfRange(renewal.frame(), Frames.HEADER, renewal.frame().length))) {
+            outbound.send(to, renewal);
+        }
     }
 
     private boolean route(int to, Supplier<byte[]> body) {
         KnownNode node = directory.record(to);
-        List<GlobalId> relays = node == null ? List.of() : distant.relaysTo(node);
+        List<GlobalId> relays = distant.relaysTo(node);
         KnownNode first = relays.isEmpty() ? null : directory.record(relays.get(0));
         return node != null && first != null && relay(node, first, relays, body.get()) == null;
     }

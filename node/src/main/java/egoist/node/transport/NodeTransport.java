@@ -45,14 +45,8 @@ import egoist.node.view.LostMember;
 import egoist.node.view.Member;
 import egoist.node.view.Refusal;
 import egoist.node.view.Seed;
-import egoist.protocol.Bootstrap;
 import egoist.protocol.annotation.Internal;
-import egoist.protocol.message.Chirp;
-import egoist.protocol.message.Letter;
 import egoist.protocol.message.Message;
-import egoist.protocol.message.Ping;
-import egoist.protocol.message.RttVector;
-import egoist.protocol.message.RttVectorRequest;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
@@ -83,8 +77,7 @@ public class NodeTransport implements AutoCloseable {
     private final RoundTripExchange roundTrips;
     private final Outbound outbound;
     private final MessageSender messages;
-    private final ProbeSender probeSender;
-    private final LetterTransport letters;
+    private final MessageDispatch dispatch;
     private final DistantMembers distant;
 
     private final OwnRecord own;
@@ -165,9 +158,21 @@ public class NodeTransport implements AutoCloseable {
                 context.directory(), keys, tag, direct, new CallAnswers(context, direct, legs, calls), clock::nanos);
         this.revocations = new RevocationExchange(
                 context.directory(), context.verifier(), direct, outbound::sendFrame, clock::nanos);
+        this.distant = new DistantMembers(context.directory(), direct, this::isOutOfReach, clock::nanos);
+        LetterTransport letters = new LetterTransport(
+                context.directory(),
+                keys,
+                direct,
+                outbound::sendFrame,
+                node -> reach.isApart(node.id()) || reach.isUnproven(node),
+                distant,
+                (message, from) -> delivery.message(from, message),
+                settings.limits().controlBitsPerSecond(),
+                clock::nanos);
         RenewalExchange renewals = new RenewalExchange(
-                context.directory(), context.verifier().renewal(), direct, this::sendRenewal, clock::nanos);
+                context.directory(), context.verifier().renewal(), direct, letters::sendRenewal, clock::nanos);
         links.readmitThrough(renewals);
+        letters.deliverTo(renewals::received);
         this.secrets = new SecretFiles(
                 context.directory(),
                 context.verifier(),
@@ -193,19 +198,8 @@ public class NodeTransport implements AutoCloseable {
         this.messages = new MessageSender(context, direct, outbound, gate, snapshots, healing.schedule()::findContact);
         this.meter = new BandwidthMeter(context, probes, legs.sentRates(), delivery);
         this.roundTrips = new RoundTripExchange(context, outbound, pinger);
-        this.probeSender = new ProbeSender(context, reach, probes, pinger, messages);
-        this.distant = new DistantMembers(context.directory(), direct, this::isOutOfReach, clock::nanos);
-        this.letters = new LetterTransport(
-                context.directory(),
-                keys,
-                direct,
-                outbound::sendFrame,
-                node -> reach.isApart(node.id()) || reach.isUnproven(node),
-                distant,
-                (message, from) -> delivery.message(from, message),
-                settings.limits().controlBitsPerSecond(),
-                clock::nanos);
-        letters.deliverTo(renewals::received);
+        ProbeSender probeSender = new ProbeSender(context, reach, probes, pinger, messages);
+        this.dispatch = new MessageDispatch(context, reach, healing, probeSender, messages, letters);
         this.linkRefusals = new LinkRefusals(reporter, clock::nanos);
         receiver.hooks(new LinkFrameDispatch(
                 context,
@@ -254,11 +248,8 @@ public class NodeTransport implements AutoCloseable {
                 () -> closed));
 
         Housekeeping work = new Housekeeping(
-                context, secrets, surroundings, outbound, ownReach, healing.schedule(), lost, probes, links);
-        this.housekeeper = threads.standing("housekeeping", () -> {
-            work.round();
-            distant.poll();
-        });
+                context, secrets, surroundings, outbound, ownReach, healing.schedule(), lost, probes, links, distant);
+        this.housekeeper = threads.standing("housekeeping", work::round);
     }
 
     private void askForMembers(FrameLink link) {
@@ -271,12 +262,6 @@ public class NodeTransport implements AutoCloseable {
 
     private void sendFrame(int to, Outgoing frame) {
         outbound.sendFrame(to, frame);
-    }
-
-    private void sendRenewal(int to, Outgoing frame) {
-        if (!letters.route(to, frame)) {
-            outbound.sendFrame(to, frame);
-        }
     }
 
     private boolean isOutOfReach(KnownNode node) {
@@ -292,8 +277,7 @@ public class NodeTransport implements AutoCloseable {
 
     /** Returns whether a request to a member takes a path of links, on which a relay may drop it. */
     public boolean isDistant(int local) {
-        KnownNode node = context.directory().record(local);
-        return node != null && !distant.relaysTo(node).isEmpty();
+        return !distant.relaysTo(context.directory().record(local)).isEmpty();
     }
 
     /**
@@ -381,26 +365,7 @@ public class NodeTransport implements AutoCloseable {
 
     /** Sends a message of the peer on a best-effort basis. Must be called on the peer's thread. */
     public void send(int to, Message message) {
-        if (to == Bootstrap.ID) {
-            messages.sendToRoster(message);
-            return;
-        }
-        if (message instanceof Letter letter) {
-            context.letterDropped(to, letters.send(to, letter));
-            return;
-        }
-        if ((message instanceof RttVectorRequest || message instanceof RttVector) && letters.route(to, message)) {
-            return;
-        }
-        if (reach.isCutOff(context.directory().record(to)) || (message instanceof Ping && healing.isDisplaced(to))) {
-            return;
-        }
-        switch (message.kind()) {
-            case PING, PONG, PATH_ECHO -> probeSender.send(to, message);
-            // Trains cost too much to detect failures with. The meter sends them when its budget allows.
-            case CHIRP -> send(to, new Ping(((Chirp) message).sentMicros()));
-            default -> messages.send(to, message);
-        }
+        dispatch.send(to, message);
     }
 
     private void learned(KnownNode node) {

@@ -105,7 +105,9 @@ public final class CallRig {
 
         private KnownNode record(Reachability stated, String host, long issued) {
             SignedRecord signed = SignedRecord.newBuilder()
-                    .setPayload(stated.writeTo(NodeRecord.newBuilder().setAllCalls(allCalls))
+                    .setPayload(stated.writeTo(NodeRecord.newBuilder()
+                                    .setAllCalls(allCalls)
+                                    .setRoutesFrames(allCalls))
                             .build()
                             .toByteString())
                     .build();

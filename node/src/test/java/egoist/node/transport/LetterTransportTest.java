@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.transport.internal.member.Reachability;
+import egoist.node.wire.LinkEnvelope;
+import egoist.node.wire.RecordRequest;
 import egoist.node.wire.RelayedLetter;
 import egoist.protocol.message.Letter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Two hidden members and their via, without sockets. */
@@ -27,13 +30,21 @@ class LetterTransportTest {
 
     /** Notes the sender and the named peers of each letter that arrives. */
     private LetterTransport transport(CallRig.Member member) {
+        return transport(member, distant(member));
+    }
+
+    private DistantMembers distant(CallRig.Member member) {
+        return new DistantMembers(member.directory, member, member.reach::isUnproven, () -> rig.nanos);
+    }
+
+    private LetterTransport transport(CallRig.Member member, DistantMembers distant) {
         return new LetterTransport(
                 member.directory,
                 member.keys,
                 member,
                 (to, frame) -> Objects.requireNonNull(member.link(to)).send(frame),
                 member.reach::isUnproven,
-                new DistantMembers(member.directory, member, member.reach::isUnproven, () -> rig.nanos),
+                distant,
                 (letter, from) -> IntStream.concat(IntStream.of(from), IntStream.of(((Letter) letter).peers()))
                         .forEach(id -> delivered.add(member.directory.global(id))),
                 512_000,
@@ -75,6 +86,72 @@ class LetterTransportTest {
                                 .build()));
         assertEquals("letter-forged", atVia.receive(via.wire(nas), real), "only its sender can have it forwarded");
         assertEquals(List.of(), delivered);
+    }
+
+    /** Returns a transport of the laptop whose search finds some relays to the NAS, if they may be used. */
+    private LetterTransport routing(CallRig.Member... relays) {
+        List<GlobalId> ids = Stream.of(relays).map(relay -> relay.id).toList();
+        DistantMembers distant = distant(laptop);
+        distant.searchWith((member, usable) -> ids.stream().allMatch(usable) ? ids : List.of());
+        return transport(laptop, distant);
+    }
+
+    private static RelayedLetter take(CallRig.Member from, CallRig.Member to) {
+        return from.wire(to).sent.remove(0).getRelayedLetter();
+    }
+
+    @Test
+    void aLetterAndItsAnswerCrossSeveralRelays() {
+        CallRig.Member gateway = rig.add();
+        LetterTransport atGateway = transport(gateway);
+        gateway.wire(via);
+        gateway.wire(laptop);
+        assertNull(routing(gateway, via).send(laptop.directory.local(nas.id), Letter.of(1)));
+        RelayedLetter sent = take(laptop, gateway);
+        assertEquals("letter-forged", atVia.receive(via.wire(laptop), sent), "it has skipped a relay");
+        assertNull(atGateway.receive(gateway.wire(laptop), sent));
+        assertNull(atVia.receive(via.wire(gateway), take(gateway, via)));
+        assertNull(atNas.receive(nas.wire(via), take(via, nas)));
+
+        assertNull(atNas.send(nas.directory.local(laptop.id), Letter.of(2)));
+        assertNull(atVia.receive(via.wire(nas), take(nas, via)));
+        assertNull(atGateway.receive(gateway.wire(via), take(via, gateway)));
+        assertNull(atLaptop.receive(laptop.wire(gateway), take(gateway, laptop)));
+        assertEquals(List.of(laptop.id, nas.id), delivered);
+    }
+
+    @Test
+    void noLetterCirclesOrPassesAnOlderMember() {
+        CallRig.Member gateway = rig.add();
+        gateway.wire(via);
+        assertNull(routing(via, gateway, via).send(laptop.directory.local(nas.id), Letter.of(1)));
+        assertNull(atVia.receive(via.wire(laptop), take(laptop, via)));
+        assertNull(transport(gateway).receive(gateway.wire(via), take(via, gateway)));
+        assertEquals("letter-forged", atVia.receive(via.wire(gateway), take(gateway, via)));
+
+        gateway.allCalls = false;
+        gateway.publish(Reachability.OPEN);
+        assertNull(routing(via, gateway).send(laptop.directory.local(nas.id), Letter.of(1)));
+        assertEquals(0, take(laptop, via).getRelaysCount());
+    }
+
+    @Test
+    void theFirstRelayIsAskedForLaterRecordsOfDistantMembers() {
+        DistantMembers distant = distant(laptop);
+        distant.searchWith((member, usable) -> List.of(via.id));
+        for (int second = 0; second < 20; second++) {
+            rig.advanceSeconds(1);
+            distant.poll();
+        }
+        RecordRequest expected = RecordRequest.newBuilder()
+                .addIds(ByteString.copyFrom(nas.id.bytes()))
+                .addHeldMicros(nas.self().issuedMicros())
+                .build();
+        assertEquals(
+                List.of(expected),
+                laptop.wire(via).sent.stream()
+                        .map(LinkEnvelope::getRecordRequest)
+                        .toList());
     }
 
     @Test
