@@ -138,10 +138,10 @@ public final class DeploymentPlan {
         int accepted = InLinkLimit.withFullView(config.policy(), config.degree());
         String members = "the overlay has " + Messages.count(hidden, "hidden member") + " and " + open + " open, and ";
         HiddenMembers reach = new HiddenMembers(hidden, open);
-        if (reach.exceedOneWayLinks(config)) {
+        if (reach.exceedOneWayLinks(config.policy(), config.degree())) {
             return Optional.of(members + "with one-way links an open member leads to only " + config.degree());
         }
-        return reach.exceedInLinks(config)
+        return reach.exceedInLinks(config.policy(), config.degree())
                 ? Optional.of(members + "an open member accepts only " + Messages.count(accepted, "link"))
                 : Optional.empty();
     }

@@ -102,7 +102,8 @@ public final class DeployFacts {
         try {
             PeerConfig node = new PeerRecipe(k, entry.name(), options, "delay", Map.of(), null).config();
             HiddenMembers members = overlay.reach();
-            return members.exceedOneWayLinks(node) || members.exceedInLinks(node)
+            return members.exceedOneWayLinks(node.policy(), node.degree())
+                            || members.exceedInLinks(node.policy(), node.degree())
                     ? "may leave hidden members without links"
                     : "";
         } catch (IllegalArgumentException e) {
