@@ -148,11 +148,12 @@ public final class TrialNodes implements AutoCloseable {
         running().forEach(node -> node.leave(LEAVE_TIMEOUT));
     }
 
+    /** Stops all nodes at once. None waits for its partners, which end too. */
     @Override
     public void close() {
-        bootstrap.close();
+        bootstrap.crash();
         for (Member member : members.values()) {
-            member.node.close();
+            member.node.crash();
             member.data.close();
         }
     }
