@@ -64,15 +64,19 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  egoist sim run scenarios/quickstart.yaml",
-            "  egoist sim run planetlab --set k=2",
-            "  egoist sim run scenarios/planetlab.yaml --set network.latency.file=rtt.csv.gz",
-            "  egoist sim run scenarios/quickstart.yaml --set k=2,4 --format markdown --quiet",
-            "  egoist sim run scenarios/quickstart.yaml --only 'policy=best-response,k=5' --out results/one",
-            "  egoist sim run scenarios/quickstart.yaml --shard 3/16 --out part-3",
-            "  egoist sim run scenarios/quickstart.yaml --engine spark --master spark://host:7077",
-            "  egoist sim run sockets --hosts hosts.txt --place 0 --key-file run.key",
-            "  egoist sim run scenarios/quickstart.yaml --dry-run"
+            "  # Run a shipped scenario, with other values of k.",
+            "  egoist sim run quickstart --set k=2,4",
+            "  # Use your own delays.",
+            "  egoist sim run planetlab --set network.latency.file=rtt.csv.gz",
+            "  # See how long a study will take.",
+            "  egoist sim run quickstart --dry-run",
+            "  # Run some cells, and print their table as Markdown.",
+            "  egoist sim run quickstart --only policy=best-response,k=5 --format markdown",
+            "  # Divide the cells among machines, by hand or with Spark.",
+            "  egoist sim run quickstart --shard 3/16 --out part-3",
+            "  egoist sim run quickstart --engine spark --master spark://host:7077",
+            "  # Spread live peers over several hosts.",
+            "  egoist sim run sockets --hosts hosts.txt --place 0 --key-file run.key"
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
