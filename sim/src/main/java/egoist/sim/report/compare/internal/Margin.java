@@ -10,11 +10,12 @@ import egoist.sim.result.internal.NumberStyle;
  * @param percent the difference in per cent of the base
  */
 public record Margin(double difference, double halfWidth, double percent) {
+    /** Equal means can differ by this percentage, because their seeds are added in another order. */
+    private static final double ROUNDING_PERCENT = 1e-10;
 
     /** Returns the size of the percentage, with one decimal as in the table, unless that would show 0. */
     String share() {
-        return Math.abs(percent) < 0.05
-                ? Numbers.fixed(Math.abs(percent), NumberStyle.decimals(percent, 1))
-                : Numbers.fixed(Math.abs(percent), 1);
+        double size = Math.abs(percent) < ROUNDING_PERCENT ? 0 : Math.abs(percent);
+        return Numbers.fixed(size, size < 0.05 ? NumberStyle.decimals(size, 1) : 1);
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests each clause of the rule on rows with chosen values. */
-class AdviceTest {
+class AdviceRuleTest {
     private static final AdviceRow TODAY = row("today", 100, 0, 0);
 
     /** Returns a row whose path costs lie alternately above and below their mean. */
