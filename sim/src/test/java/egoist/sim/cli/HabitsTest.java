@@ -71,7 +71,8 @@ class HabitsTest {
                 .filter(line -> line.startsWith("egoist "))
                 .toList();
         assertFalse(lines.isEmpty(), help);
-        for (String example : command(command).getCommandSpec().usageMessage().footer()) {
+        for (String format : command(command).getCommandSpec().usageMessage().footer()) {
+            String example = format.replace("%%", "%");
             boolean prose = !example.startsWith(" ");
             assertTrue(
                     prose ? help.replace('\n', ' ').contains(example) : asInAShell.contains("\n" + example + "\n"),
@@ -93,7 +94,7 @@ class HabitsTest {
         List<String> listed = egoist("--help")
                 .out()
                 .lines()
-                .filter(line -> line.matches("  [a-z]+ +[A-Z].*\\."))
+                .filter(line -> line.matches("  [a-z-]+ +[A-Z].*\\."))
                 .map(line -> line.strip().split(" ", 2)[0])
                 .sorted()
                 .toList();
