@@ -1,8 +1,7 @@
 package egoist.protocol.parameter;
 
 import egoist.protocol.annotation.Internal;
-import java.math.BigDecimal;
-import java.math.MathContext;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -31,10 +30,7 @@ public final class Percentages {
 
     /** Writes a finite share as a percentage, without the errors of binary fractions. */
     public static String text(double share) {
-        return new BigDecimal(share, MathContext.DECIMAL32)
-                        .movePointRight(2)
-                        .stripTrailingZeros()
-                        .toPlainString() + "%";
+        return String.format(Locale.ROOT, "%.8f", 100 * share).replaceFirst("\\.?0*$", "") + "%";
     }
 
     /** Returns a warning if a share was written as a bare number of 1 or more, which may have meant per cent. */

@@ -13,6 +13,14 @@ import picocli.CommandLine.TypeConversionException;
 record Tolerance(double share, boolean isAmbiguous) {
     static final Tolerance NONE = new Tolerance(0, false);
 
+    static Tolerance of(String text) {
+        double share = new CompareCommand.FractionConverter().convert(text);
+        if (!(share >= 0 && Double.isFinite(share))) {
+            throw new TypeConversionException("must be 0 or more, like 5% or 0.05, not " + text);
+        }
+        return new Tolerance(share, share >= 1 && !Percentages.matches(text));
+    }
+
     /** Returns the share if the bare number was meant as per cent. */
     double asPerCent() {
         return share / 100;
@@ -26,11 +34,7 @@ record Tolerance(double share, boolean isAmbiguous) {
     static final class Converter implements ITypeConverter<Tolerance> {
         @Override
         public Tolerance convert(String text) {
-            double share = new CompareCommand.FractionConverter().convert(text);
-            if (!(share >= 0 && Double.isFinite(share))) {
-                throw new TypeConversionException("must be 0 or more, like 5% or 0.05, not " + text);
-            }
-            return new Tolerance(share, share >= 1 && !Percentages.matches(text));
+            return of(text);
         }
     }
 }

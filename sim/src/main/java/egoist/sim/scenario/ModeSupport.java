@@ -362,7 +362,7 @@ final class ModeSupport {
                 .refused("the rule needs the links of all peers, unlike 'forwarding: gossip'", PARTIAL);
         row(
                         "`messages.forwarding` with [pieces, coding or cancellation](forwarding-rules.md#pieces), with `repair: true`",
-                        ModeSupport::repairedPieces)
+                        SettingUses::repairedPieces)
                 .within(messages)
                 .refused(
                         "the code of real nodes, which repairs messages, has no pieces, coding or cancellation",
@@ -413,14 +413,6 @@ final class ModeSupport {
                         uses -> uses.withMessages("messages.validation", value -> Durations.micros(value) > 0))
                 .within(messages)
                 .refused("a live peer forwards a message as soon as it has verified it", LIVE, SOCKETS);
-    }
-
-    private static Stream<Use> repairedPieces(SettingUses uses) {
-        boolean given = uses.values("messages.repair", value -> true)
-                .anyMatch(use -> !use.origin().isDefault());
-        return uses.messageRules(rule ->
-                        rule.pieces() != null && uses.scenario().messages().repair())
-                .map(use -> new Use(use.origin(), use.path(), use.subject() + (given ? " with 'repair: true'" : "")));
     }
 
     private void protocol() {

@@ -46,6 +46,13 @@ record SettingUses(Scenario scenario, Section section, SelectedCells cells) {
                 .flatMap(path -> values(path, rule -> true));
     }
 
+    /** Finds the rules with pieces whose messages are repaired. A default of {@code repair} is not blamed. */
+    Stream<Use> repairedPieces() {
+        boolean given = values("messages.repair", value -> true).anyMatch(use -> !use.origin.isDefault());
+        return messageRules(rule -> rule.pieces() != null && scenario.messages().repair())
+                .map(use -> new Use(use.origin, use.path, use.subject + (given ? " with 'repair: true'" : "")));
+    }
+
     /** Returns a top-level key if it is used. */
     Stream<Use> key(String key, boolean used, String subject) {
         return used ? Stream.of(new Use(section.origin(key), key, subject)) : Stream.empty();

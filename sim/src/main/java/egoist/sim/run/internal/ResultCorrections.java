@@ -53,8 +53,8 @@ public final class ResultCorrections {
             }
         }
         if ((older || version.matches("0\\.1[34]\\..*")) && studiesRealOverlay(sweep.base())) {
-            reasons.add(
-                    "'today' keeps links without a round trip, and its two-way rivals get an even k now; versions up to 0.14 dropped those links, and could study two values of k");
+            reasons.add("'today' keeps links without a round trip, and its two-way rivals get an even k now;"
+                    + " versions up to 0.14 dropped those links, and could study two values of k");
         }
         return List.copyOf(reasons);
     }
