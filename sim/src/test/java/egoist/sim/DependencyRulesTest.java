@@ -192,6 +192,16 @@ class DependencyRulesTest {
     }
 
     @Test
+    void theSplittingOfTablesKnowsNoReader() {
+        check(noClasses()
+                .that()
+                .haveNameMatching("egoist\\.sim\\.data\\.(Table|TableHeader|TableDialect|CellReader|DataFile)")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("egoist\\.sim\\.data\\.(StakeFile|LinkFile|Records|Forms|\\w+Format)"));
+    }
+
+    @Test
     void packagesHaveNoCycles() {
         check(SlicesRuleDefinition.slices()
                 .matching("egoist.sim.(*)..")

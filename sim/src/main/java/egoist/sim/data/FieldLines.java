@@ -92,9 +92,14 @@ final class FieldLines implements AutoCloseable {
         return amount.number();
     }
 
+    /** Returns the file and the number of the current line. */
+    String place() {
+        return file.path() + ":" + line;
+    }
+
     /** Returns an error about the current line. */
     DataException error(String what) {
-        return new DataException(file.path() + ":" + line + ": " + what);
+        return new DataException(place() + ": " + what);
     }
 
     @Override

@@ -25,6 +25,7 @@ public final class Forms {
             new PrometheusFormat(),
             new AtlasFormat(),
             new FpingFormat(),
+            new EdgeListFormat(),
             new JsonFormat(),
             new P2psimFormat(),
             new GmlFormat(),

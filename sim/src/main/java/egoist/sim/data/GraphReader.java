@@ -34,6 +34,7 @@ final class GraphReader {
     private final Set<String> units = new TreeSet<>();
     private final Set<String> unitOrigins = new TreeSet<>();
     private boolean directedByDefault;
+    private boolean fallsBackToWeight;
 
     /** Whether this is a network graph of Shadow 2 or later, which is GML with bandwidths on its nodes. */
     private boolean shadow;
@@ -45,12 +46,19 @@ final class GraphReader {
         this.topology = new Topology(file, wanted);
     }
 
+    /** Makes NetworkX's default attribute the value, unless a setting or the name of another selects one. */
+    GraphReader orWeight() {
+        fallsBackToWeight = true;
+        return this;
+    }
+
     /** @param parser parses the whole file each time it is called */
     Measurements read(String formatName, Consumer<GraphVisitor> parser) {
         parser.accept(new FirstPass());
         List<Column> attributes = new ArrayList<>();
         samples.forEach((name, cells) -> attributes.add(new Column(attributes.size(), name, true, cells, '.')));
-        Column value = new ValueColumn(file, wanted).inGraph(attributes);
+        Column named = new ValueColumn(file, wanted).inGraph(attributes);
+        Column value = named == null && fallsBackToWeight ? Column.find(attributes, "weight") : named;
         parser.accept((source, target, directed, cells) -> {
             int from = topology.indexOf(source);
             int to = topology.indexOf(target);

@@ -22,6 +22,9 @@ record Heading(List<String> words, @Nullable Unit unit) {
     static final Set<String> BANDWIDTH_WORDS =
             Set.of("bandwidth", "throughput", "bitrate", "capacity", "speed", "goodput", "bw");
 
+    private static final Set<String> MEASURE_WORDS =
+            Set.of("oneway", "min", "max", "avg", "average", "mean", "median", "jitter", "loss", "time", "distance");
+
     private static final int MAX_LENGTH = 200;
 
     /** Words that people join without a separator, as in {@code avgrtt} or {@code srchost}. */
@@ -172,6 +175,15 @@ record Heading(List<String> words, @Nullable Unit unit) {
 
     boolean hasAny(Set<String> vocabulary) {
         return words.stream().anyMatch(vocabulary::contains);
+    }
+
+    /** Returns whether the name only describes a measurement, as {@code Avg RTT (ms)} does, and so cannot be that of a node. */
+    boolean isOnlyMeasure() {
+        return !words.isEmpty()
+                && words.stream()
+                        .allMatch(word -> DELAY_WORDS.contains(word)
+                                || BANDWIDTH_WORDS.contains(word)
+                                || MEASURE_WORDS.contains(word));
     }
 
     /** Returns the words joined by spaces. */

@@ -13,7 +13,7 @@ import java.util.stream.DoubleStream;
 
 /**
  * The links between peers in a file, without costs. The file is a table with one row for each link, such as a run's
- * {@code wirings.csv} or the edge list of a crawl, or a graph.
+ * {@code wirings.csv} or the edge list of a crawl, an adjacency list, or a graph.
  *
  * @param links grouped by the values of the {@link #SETTING} columns and then of {@code axes}; a graph, or a table
  *     without these columns, has one group
@@ -70,11 +70,23 @@ public record LinkFile(
     public static LinkFile read(Path path, Selection selection) {
         DataFile file = Records.open(path, selection);
         LinkFile graph = LinkGraph.read(file, selection);
+        graph = graph != null ? graph : AdjacencyList.read(file, selection);
         LinkFile read = graph != null ? graph : LinkTable.read(file, selection);
         if (read.links.isEmpty()) {
             throw DataException.in(path, "has no links");
         }
         return read;
+    }
+
+    static LinkFile ofOneOverlay(DataFile file, List<Ends> links, Numbers numbers, String format) {
+        Map<List<String>, List<Ends>> all = links.isEmpty() ? Map.of() : Map.of(List.of("", "", "", "", ""), links);
+        return new LinkFile(
+                file.path(),
+                all,
+                List.of(),
+                List.of(),
+                numbers,
+                understood(all).withChoices(ReadChoices.NONE.withFormat(format)));
     }
 
     /** Describes how the file was read. */

@@ -99,13 +99,7 @@ final class LinkGraph implements GraphVisitor {
                 links.add(new Ends(place, to, from, false));
             }
         }
-        Map<List<String>, List<Ends>> all = links.isEmpty() ? Map.of() : Map.of(List.of("", "", "", "", ""), links);
-        return new LinkFile(
-                file.path(),
-                all,
-                List.of(),
-                List.of(),
-                !exported ? Numbers.AUTO : named ? Numbers.NODES : Numbers.PEERS,
-                LinkFile.understood(all).withChoices(ReadChoices.NONE.withFormat(format)));
+        return LinkFile.ofOneOverlay(
+                file, links, !exported ? Numbers.AUTO : named ? Numbers.NODES : Numbers.PEERS, format);
     }
 }

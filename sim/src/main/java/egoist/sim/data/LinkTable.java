@@ -13,8 +13,10 @@ import java.util.stream.Stream;
 
 /** Reads a table with one row for each link. Its ends are found like the sender and receiver of a delay. */
 final class LinkTable {
-    private static final String[] FROM = {"peer", "from", "source", "src"};
-    private static final String[] TO = {"neighbour", "neighbor", "to", "target", "dst", "destination"};
+    private static final String[] FROM = {"peer", "from", "source", "src", "node"};
+    private static final String[] TO = {
+        "neighbour", "neighbor", "to", "target", "dst", "destination", "neighbours", "neighbors"
+    };
 
     /** The columns of a run's {@code wirings.csv} beside {@link LinkFile#SETTING}. Any other is an axis of its sweep. */
     private static final List<String> WRITTEN = List.of("peer", "neighbour", "link_cost", "donated", "back_cost");
@@ -111,6 +113,8 @@ final class LinkTable {
         if (rows.stream().flatMap(List::stream).allMatch(cell -> cell.matches("[01](\\.0+(e\\+00)?)?"))) {
             throw DataException.in(table.file().path(), "looks like an adjacency matrix; " + advice);
         }
+        advice =
+                "set 'format: adjacency' if they are neighbours, or 'from: 1' and 'to: 2' if the other fields are no links";
         List<String> third = rows.stream()
                 .filter(cells -> cells.size() > 2)
                 .map(cells -> cells.get(2))
@@ -128,7 +132,7 @@ final class LinkTable {
             return;
         }
         if (rows.stream().map(List::size).distinct().count() > 1) {
-            throw DataException.in(table.file().path(), "looks like an adjacency list; " + advice);
+            throw DataException.in(table.file().path(), "has rows with several nodes; " + advice);
         }
         if (rows.stream().map(cells -> cells.get(0)).distinct().count() == rows.size()
                 && third.stream().distinct().count() > 1) {

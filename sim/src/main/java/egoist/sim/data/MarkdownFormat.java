@@ -63,6 +63,8 @@ final class MarkdownFormat implements Form {
         if (!parts.isEmpty()) {
             DataFile table = table(file, parts.get(0));
             if (wanted.selection().namesColumns()
+                    || (!parts.get(0).lines().isEmpty()
+                            && PairTable.open(table, Selection.AUTO).hasPairCells())
                     || (EndRole.namesBothEnds(parts.get(0).receivers(), 0) && new PairListFormat().recognises(table))) {
                 Measurements network = PairListFormat.read(table, wanted, name());
                 return parts.size() == 1
@@ -93,6 +95,10 @@ final class MarkdownFormat implements Form {
             if (own.isEmpty() || (used > 0 && (!related || own.stream().anyMatch(known::contains)))) {
                 continue;
             }
+            NamedAxes.rejectHeadings(
+                    file,
+                    part.lines().stream().map(line -> line.get(0)).toList(),
+                    part.receivers().subList(1, part.receivers().size()));
             add(file, part, pairs, scale);
             own.forEach(nodes::addAll);
             known.addAll(own);

@@ -3,6 +3,7 @@ package egoist.sim.data;
 import egoist.config.internal.Messages;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 
@@ -62,6 +63,9 @@ final class MatrixCleaner {
         if (missing != null && !missing.isNaN()) {
             remove(scale.value(missing), notes, "as the setting 'missing' specifies");
         }
+        if (quantity != Quantity.LOAD && sendersOnlySend()) {
+            warnings.add(PairValues.NO_COMMON_NODE);
+        }
         boolean zerosAreValues = missing != null && missing.isNaN();
         if (quantity != Quantity.LOAD && Symmetry.mirror(values, zerosAreValues ? 0 : 1)) {
             notes.add("one half is left out, so each value counts for both directions");
@@ -100,6 +104,21 @@ final class MatrixCleaner {
                 values,
                 understood,
                 diagonal);
+    }
+
+    /** Returns whether no node is both a sender and a receiver. A single sender is a measurement from one host. */
+    private boolean sendersOnlySend() {
+        BitSet senders = new BitSet();
+        BitSet receivers = new BitSet();
+        for (int from = 0; from < values.length && !senders.intersects(receivers); from++) {
+            for (int to = 0; to < values.length; to++) {
+                if (values[from][to] >= 0) {
+                    senders.set(from);
+                    receivers.set(to);
+                }
+            }
+        }
+        return senders.cardinality() > 1 && !senders.intersects(receivers);
     }
 
     private void remove(int placeholder, List<String> messages, String reason) {

@@ -74,7 +74,7 @@ record MatrixLayout(
                 throw cell.error();
             }
         }
-        return named(file, table, margins, width - margins.before - margins.after);
+        return named(file, table, margins, width - margins.before - margins.after, wanted);
     }
 
     /** Pads a triangular table, whose rows start or end at the diagonal, to a square. */
@@ -213,6 +213,13 @@ record MatrixLayout(
         }
         List<String> columns = heading.subList(heading.size() - width, heading.size());
         NamedAxes axes = new NamedAxes(table.firstCells, columns);
+        NamedAxes.rejectHeadings(file, table.firstCells, columns);
+        if (!axes.shareMostNames() && heading.size() > width && heading.get(0).isEmpty()) {
+            throw DataException.in(
+                    file.path(),
+                    "is not square, and its rows and columns have different names; spell them alike, or write clients and servers as a list"
+                            + " of pairs such as from,to,rtt_ms");
+        }
         if (!axes.shareMostNames() || columns.contains("") || table.firstCells.contains("")) {
             throw notSquare(file, table, stacked);
         }
@@ -252,7 +259,7 @@ record MatrixLayout(
         return DataException.in(file.path(), shape + ", but a matrix must be square" + stack + list);
     }
 
-    private static MatrixLayout named(DataFile file, MatrixRows table, Margins margins, int size) {
+    private static MatrixLayout named(DataFile file, MatrixRows table, Margins margins, int size, Wanted wanted) {
         List<String> below =
                 margins.before == 0 ? List.of() : table.firstCells.subList(margins.above, margins.above + size);
         List<String> across = List.of();
@@ -268,6 +275,9 @@ record MatrixLayout(
             below = trailingNames(table, size);
         }
         NamedAxes axes = below.isEmpty() || across.isEmpty() ? null : new NamedAxes(below, across);
+        if (axes != null) {
+            NamedAxes.rejectHeadings(file, below, across);
+        }
         List<int[][]> matrices = new ArrayList<>();
         for (int first = margins.above; first < table.rows.size(); first += size) {
             int[][] matrix = new int[size][];
@@ -278,7 +288,18 @@ record MatrixLayout(
             }
             matrices.add(matrix);
         }
-        if (axes != null && !axes.isAligned(matrices.get(0))) {
+        boolean clients =
+                axes != null && wanted.quantity() == Quantity.LATENCY && axes.hasOtherNodesAsColumns(matrices.get(0));
+        if (clients) {
+            // Such a table has no diagonal, whose cells may hold anything.
+            table.badCells.stream()
+                    .filter(cell -> cell.row() - margins.above == cell.column() - margins.before)
+                    .findFirst()
+                    .ifPresent(cell -> {
+                        throw cell.error();
+                    });
+        }
+        if (axes != null && (clients || !axes.isAligned(matrices.get(0)))) {
             Measurements.requireSupportedSize(file, axes.names().size());
             matrices.replaceAll(axes::align);
             return new MatrixLayout(axes.names(), BOTH_AXES, matrices, List.of(BY_NAME), axes.warnings());

@@ -4,6 +4,7 @@ import egoist.config.internal.Messages;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -36,6 +37,39 @@ final class NamedAxes {
         List<String> rows = rowNames.stream().map(NamedAxes::key).toList();
         List<String> columns = columnNames.stream().map(NamedAxes::key).toList();
         this.rowOfColumn = isUnique(rows) && isUnique(columns) ? match(rows, columns) : match(rowNames, columnNames);
+    }
+
+    /** Rejects a table whose columns are kinds of measurement, so that their headings do not become nodes. */
+    static void rejectHeadings(DataFile file, List<String> rowNames, List<String> columnNames) {
+        List<String> measures = columnNames.stream()
+                .filter(name -> Heading.of(name).isOnlyMeasure())
+                .toList();
+        if (!measures.isEmpty() && !new NamedAxes(rowNames, columnNames).shareMostNames()) {
+            throw DataException.in(
+                    file.path(),
+                    "has columns of measurements (" + Messages.list(measures, 3)
+                            + "), but its rows name no pairs; give the"
+                            + " ends columns 'from' and 'to', or write them as 'a -> b'");
+        }
+    }
+
+    /**
+     * Returns whether a square of delays has clients as rows and servers as columns: they share no name, and the diagonal is neither the
+     * smallest value of most rows nor a placeholder.
+     */
+    boolean hasOtherNodesAsColumns(int[][] square) {
+        return Arrays.stream(rowOfColumn).allMatch(row -> row < 0)
+                && Collections.disjoint(rowNames, columnNames)
+                && IntStream.range(0, square.length)
+                                .map(row -> square[row][row])
+                                .distinct()
+                                .count()
+                        > 1
+                && 2
+                                * IntStream.range(0, square.length)
+                                        .filter(row -> !isSmallestOfRow(square[row], row))
+                                        .count()
+                        >= square.length;
     }
 
     private static String key(String name) {

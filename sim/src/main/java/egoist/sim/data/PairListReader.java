@@ -2,14 +2,15 @@ package egoist.sim.data;
 
 import egoist.config.internal.Messages;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads one list of pairs: chooses its columns, filters its rows, and records what was left out. */
 final class PairListReader {
@@ -17,6 +18,11 @@ final class PairListReader {
     private final Selection selection;
     private final RowFilter filter;
     private final EndColumns ends;
+    private final @Nullable PairCells pairCells;
+
+    /** The hosts of the names whose ports are dropped. */
+    private final Map<String, String> hosts;
+
     private final Column value;
     private final List<Column> others;
     private final List<String> warnings = new ArrayList<>();
@@ -32,7 +38,6 @@ final class PairListReader {
     private final boolean fillDown;
 
     private final Set<Integer> senders = new LinkedHashSet<>();
-    private final BitSet receivers = new BitSet();
     private String senderName = "";
     private int sender = -1;
     private int senderChanges;
@@ -52,7 +57,12 @@ final class PairListReader {
         if (columns.get(0).cells.isEmpty()) {
             throw filter.noRows(file);
         }
-        this.ends = EndColumns.choose(file, columns, selection);
+        PairCells joined = PairCells.find(columns, selection);
+        this.pairCells = joined;
+        this.ends = joined == null
+                ? EndColumns.choose(file, columns, selection)
+                : new EndColumns(List.of(joined.column()), List.of(joined.column()));
+        this.hosts = joined == null ? HostPorts.of(table, ends, filter::keeps) : Map.of();
         ValueColumn chooser = new ValueColumn(file, wanted);
         List<Column> taken = new ArrayList<>(ends.all());
         columns.stream()
@@ -97,15 +107,17 @@ final class PairListReader {
             }
         }
         warnings.addAll(groups.verify(table.file, filter.text()));
-        if (senders.size() > 1 && senders.stream().noneMatch(receivers::get)) {
-            warnings.add("no node is both a sender and a receiver; check that 'from' and 'to' spell the nodes alike");
-        }
         warnings.forEach(pairs::warn);
         if (fillDown) {
             pairs.note("an empty sender repeats the one above");
         }
+        if (!hosts.isEmpty()) {
+            pairs.note("the port is left out for " + Messages.count(hosts.size(), "host"));
+        }
         pairs.reorder(order(pairs.names()));
-        String names = ends.from().size() == 1 ? "columns of senders and receivers" : "columns of both ends";
+        String names = pairCells != null
+                ? "column of pairs"
+                : ends.from().size() == 1 ? "columns of senders and receivers" : "columns of both ends";
         Measurements network =
                 pairs.measurements(formatName, servers.isEmpty() ? names : servers.file(), values.scale());
         List<String> unused = others.stream()
@@ -132,8 +144,18 @@ final class PairListReader {
         } else if (senderName.isEmpty() || to.isEmpty()) {
             throw row.wrong((to.isEmpty() ? ends.to() : ends.from()).get(0).index, "the name of a node is empty");
         } else {
-            add(row, servers.node(pairs, senderName), servers.node(pairs, to));
+            addPair(row, to);
         }
+    }
+
+    private void addPair(Table.Row row, String receiver) {
+        List<String> names = pairCells == null ? List.of(senderName, receiver) : pairCells.split(receiver);
+        if (names.size() != 2) {
+            throw row.wrong(ends.to().get(0).index, "'" + Messages.excerpt(receiver) + "' is not a pair of nodes");
+        }
+        int from = servers.node(pairs, hosts.getOrDefault(names.get(0), names.get(0)));
+        int to = servers.node(pairs, hosts.getOrDefault(names.get(1), names.get(1)));
+        add(row, from, to);
     }
 
     private void add(Table.Row row, int from, int to) {
@@ -142,7 +164,6 @@ final class PairListReader {
             senderChanges++;
             sender = from;
         }
-        receivers.set(to);
         if (filter.isLostProbe(row) || values.isPlaceholder(row)) {
             lost += from == to ? 0 : 1;
             return;

@@ -105,9 +105,17 @@ final class PairTable {
         return Column.of(header.titles(), rows, dialect.decimal());
     }
 
+    /** Returns whether one column has both ends of the pairs. */
+    boolean hasPairCells() {
+        return header.titles().size() <= MAX_UNNAMED_WIDTH && PairCells.find(previewColumns(), Selection.AUTO) != null;
+    }
+
     /** Returns whether the table is a list of pairs rather than a matrix. It may still be ambiguous which columns to read. */
     boolean isListOfPairs() {
         int width = header.titles().size();
+        if (hasPairCells()) {
+            return true;
+        }
         boolean named = width <= MAX_WIDTH && EndRole.namesBothEnds(header.titles(), 0);
         if (width < 2 || (!named && (width < 3 || width > MAX_UNNAMED_WIDTH || preview.isEmpty()))) {
             return false;

@@ -17,6 +17,10 @@ import java.util.Map;
  */
 @Internal
 public final class PairValues {
+    /** The warning for a file whose senders and receivers are different nodes. A run repeats it beside its answer. */
+    public static final String NO_COMMON_NODE =
+            "no node is both a sender and a receiver; unless these are clients and servers, spell the names alike at both ends";
+
     private static final int MAX_WARNINGS = 5;
 
     private final DataFile file;

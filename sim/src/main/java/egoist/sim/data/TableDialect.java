@@ -291,7 +291,8 @@ record TableDialect(
         double whole = 0;
         int all = 0;
         for (List<String> cells : table) {
-            if (all > 0 || cells.size() >= width - 1) {
+            // A title has no semicolon, whereas it often has spaces or a comma.
+            if (all > 0 || cells.size() >= Math.max(separator == ';' ? 2 : 1, width - 1)) {
                 long missplit = cells.stream().filter(TableDialect::isMissplit).count();
                 boolean even = cells.size() == width || (cells.size() == width - 1 && width > 2);
                 whole += even ? 1 - (double) missplit / cells.size() : 0;

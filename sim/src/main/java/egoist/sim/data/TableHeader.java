@@ -1,5 +1,6 @@
 package egoist.sim.data;
 
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -72,7 +73,9 @@ record TableHeader(List<String> titles, int lastLine, List<String> firstRow) {
         return row.size() == 2
                 && !row.text(1).isEmpty()
                 && (MissingValues.contains(row.text(1))
-                        || Amount.of(StakeFile.key(row.text(1))).isNumber());
+                        || Amount.of(Normalizer.normalize(row.text(1), Normalizer.Form.NFKC)
+                                        .strip())
+                                .isNumber());
     }
 
     /** @param main the index of the row that names the columns, or -1 */

@@ -15,14 +15,14 @@
  *   <li>Lists of pairs: JSON, Prometheus, fping and folders are converted to one table by {@code TableBuilder}.
  *       {@code PairTable} and {@code TableHeader} find its header. {@code EndColumns} and {@code ValueColumn} choose
  *       the columns by their {@code Heading}, {@code RowFilter} selects rows, {@code RowValues} applies units, and
- *       {@code GroupCheck} rejects mixed kinds of measurement. {@code PairListReader} runs these steps, and
- *       {@code PairValues} combines repeated measurements.
+ *       {@code GroupCheck} rejects mixed kinds of measurement. {@code PairCells} splits a cell with both ends, and
+ *       {@code HostPorts} drops ports. {@code PairListReader} runs these steps, and {@code PairValues} combines repeated measurements.
  *   <li>Matrices: {@code MatrixRows} collects the cells, and {@code MatrixLayout} and {@code NamedAxes} separate names
  *       from values. {@code MatrixCleaner} then handles placeholders and omitted halves, for lists of pairs too.
- *   <li>Graphs: {@code GmlParser}, {@code GraphMlParser} and {@code NodeLinkJson} feed {@code GraphReader}.
+ *   <li>Graphs: {@code GmlParser}, {@code GraphMlParser}, {@code NodeLinkJson} and {@code EdgeListFormat} feed {@code GraphReader}.
  *       {@code Topology} turns the links of every graph format into a matrix.
  *   <li>Records: {@code Records} reads stakes ({@code StakeFile}, {@code StakeColumns}), links ({@code LinkFile},
- *       {@code LinkTable}, {@code LinkGraph}) and sessions with the parts for lists of pairs.
+ *       {@code LinkTable}, {@code LinkGraph}, {@code AdjacencyList}) and sessions with the parts for lists of pairs.
  *   <li>Other files: {@code NodeLabels} and {@code ServerNames} name nodes, and {@code PlainForm} writes a matrix.
  * </ul>
  *

@@ -32,6 +32,9 @@ final class RowChoice {
      */
     private final Map<Integer, String> leftOut = new TreeMap<>();
 
+    /** The number of rows that are left out for their coverage. */
+    private int uncovered;
+
     /**
      * Selects the eligible rows.
      *
@@ -67,7 +70,8 @@ final class RowChoice {
                     return "row " + (row.getKey() + 1) + (name.isEmpty() ? " " : " (" + name + ") ") + row.getValue();
                 })
                 .collect(Collectors.joining("; "));
-        return some + (leftOut.size() > MAX_LISTED ? "; and " + (leftOut.size() - MAX_LISTED) + " more" : "");
+        String most = uncovered > eligible.length ? "most nodes, which 'network.latency.coverage: 0' keeps: " : "";
+        return most + some + (leftOut.size() > MAX_LISTED ? "; and " + (leftOut.size() - MAX_LISTED) + " more" : "");
     }
 
     /** Draws a random row for each peer, without repetition while there are enough rows. */
@@ -181,6 +185,7 @@ final class RowChoice {
                             Math.floor(100 - 100.0 * gaps[worst] / (count - 1)),
                             coverage));
             count--;
+            uncovered++;
             for (int row = 0; row < size; row++) {
                 gaps[row] -= left[row] && !(measured(row, worst) && measured(worst, row)) ? 1 : 0;
             }

@@ -6,6 +6,7 @@ import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.Pieces;
 import egoist.protocol.parameter.Durations;
 import egoist.sim.application.propagation.Propagation;
+import egoist.sim.data.PairValues;
 import egoist.sim.fault.Fault;
 import egoist.sim.fault.FaultModels;
 import egoist.sim.result.internal.Note;
@@ -37,6 +38,13 @@ final class AnswerLimits {
 
     private AnswerLimits() {}
 
+    private static Stream<Note> unmatchedNames(Scenario scenario) {
+        return scenario.data().stream()
+                .filter(data -> data.understood().warnings().contains(PairValues.NO_COMMON_NODE))
+                .map(data -> NoteKind.NO_COMMON_NODE.note(
+                        "in " + data.file().getFileName() + ", " + PairValues.NO_COMMON_NODE));
+    }
+
     static List<Note> of(Sweep sweep) {
         Set<Note> limits = new LinkedHashSet<>();
         Map<Note, List<String>> pointsByNote = new LinkedHashMap<>();
@@ -47,6 +55,7 @@ final class AnswerLimits {
                             freeKnowledge(scenario),
                             unseenFaults(scenario).stream(),
                             lateJoins(scenario).stream(),
+                            unmatchedNames(scenario),
                             BareShares.notes(scenario),
                             FaultNotes.of(scenario),
                             faultsInWarmup(scenario).stream(),

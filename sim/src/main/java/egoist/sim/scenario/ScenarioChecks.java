@@ -103,7 +103,7 @@ final class ScenarioChecks implements ConfigReader.CrossCheck {
                         && !cell.policy().equals(SelectedCells.TODAY))
                 .filter(cell -> !fitsBothWays(cell.policy(), cell.degree(), cell.peers()))
                 .max(Comparator.comparingInt(cell -> cell.degree() - cell.peers()))
-                .ifPresent(cell -> degree(scenario, cell.degree(), cell.peers(), problems));
+                .ifPresent(cell -> degree(scenario, cell.degree(), cell.peers(), problems, leftOut(scenario)));
         if (scenario.sound(GroupFormat.KEY)) {
             int peers = cells.stream().mapToInt(SelectedCells.Cell::peers).min().orElse(Integer.MAX_VALUE);
             scenario.sections(GroupFormat.KEY).values().stream()
@@ -125,13 +125,23 @@ final class ScenarioChecks implements ConfigReader.CrossCheck {
                 && policy.create(registries.policies()).linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
     }
 
-    private static void degree(Section block, int degree, int peers, List<Problem> problems) {
+    /** Returns a line of help if the number of peers comes from a file, of which some nodes are left out. */
+    private String[] leftOut(Section scenario) {
+        Section network = scenario.section("network");
+        String leftOut = scenario.origin("peers").text().contains(MeasuredPeers.ORIGIN) && network.sound("latency")
+                ? NetworkChecks.latency(network, registries).leftOut()
+                : "";
+        return leftOut.isEmpty() ? new String[0] : new String[] {"left out: " + leftOut};
+    }
+
+    private static void degree(Section block, int degree, int peers, List<Problem> problems, String... help) {
         if (degree >= peers) {
             problems.add(block.problem(
                     ScenarioCodes.TOO_MANY_LINKS,
                     "k",
                     "k = " + degree + " is too large for " + peers + " peers: a peer can link to at most " + (peers - 1)
-                            + " others"));
+                            + " others",
+                    help));
         }
     }
 

@@ -67,7 +67,8 @@ public final class FixedWirings implements WiringPolicy, LinksFromFile, FixedLin
                     TableSettings.column("from", "the peers that own the links"),
                     TableSettings.column("to", "their neighbours")),
             "graphml",
-            "gml");
+            "gml",
+            "adjacency");
 
     /** The file and the settings that say how to use it. */
     private record Source(

@@ -14,6 +14,8 @@ public enum NoteKind {
     IGNORED_QUESTION,
     DIFFERENT_RUNS,
     LATE_JOINS,
+    /** No node of a data file is both a sender and a receiver. */
+    NO_COMMON_NODE,
     /** A bare number stands for a share, but may have meant per cent. */
     BARE_SHARE,
     /** A fault may hit other peers than were meant. */

@@ -18,6 +18,7 @@ public final class BriefNotes {
     private static final Set<NoteKind> ON_STUDY = EnumSet.of(
             NoteKind.MISSING_RESULTS,
             NoteKind.LATE_JOINS,
+            NoteKind.NO_COMMON_NODE,
             NoteKind.BARE_SHARE,
             NoteKind.FAULT_PEERS,
             NoteKind.DISTORTED,
