@@ -127,7 +127,7 @@ class HistoriesInProcessTest {
         }
     };
 
-    /** By default, two chains: one with a removal, and one with a restore and a deployment that fails. */
+    /** By default, two chains: one with a pause, and one with a removal, a restore and a deployment that fails. */
     private static IntStream seeds() {
         String given = System.getProperty("egoist.histories.seeds");
         if (given != null) {
@@ -150,9 +150,9 @@ class HistoriesInProcessTest {
         playIncident(history.affected.get(0));
         awaitMessages(history.founders);
         for (History.Event event : history.events) {
-            while (second < event.second()) {
+            for (int next = second + 1; next <= event.second(); next++) {
                 tick();
-                second++;
+                second = next;
             }
             play(event);
         }
