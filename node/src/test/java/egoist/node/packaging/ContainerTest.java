@@ -16,11 +16,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -110,16 +113,20 @@ class ContainerTest {
         assertTrue(Files.isSameFile(data, root.resolve("tmp/egoist-run/data")));
     }
 
-    /** Under buildah, 'docker run --init' or a shell, the command is not process 1. */
-    @Test
-    void aNewNodeIsKnownToEndWithTheContainer() throws Exception {
+    /** The command is not process 1. Its parent gets the name of a container's init, or of a shell that needs the node. */
+    @ParameterizedTest
+    @CsvSource({"/sbin/docker-init, false", "bash, true"})
+    @EnabledOnOs(OS.LINUX)
+    void aNewNodeIsKnownToEndWithTheContainer(String parent, boolean keepsRunning) throws Exception {
+        List<String> command =
+                new ArrayList<>(List.of("bash", "-c", "exec -a $0 bash -c '\"$@\"; exit' - \"$@\"", parent));
+        command.addAll(
+                ClassPath.nodeCommand("invite", "--listen=" + Loopback.freeEndpoint(), "--api.listen=127.0.0.1:0"));
         try {
-            String output = output(
-                    0,
-                    ClassPath.nodeCommand("invite", "--listen=" + Loopback.freeEndpoint(), "--api.listen=127.0.0.1:0"));
+            String output = output(0, command);
             assertTrue(output.contains("the node ends with this container"), output);
             assertFalse(output.contains("in the background") || output.contains("service install"), output);
-            assertTrue(NodePresence.isRunning(root.resolve("etc/egoist/egoist-data")), "a shell may still use it");
+            assertEquals(keepsRunning, NodePresence.isRunning(root.resolve("etc/egoist/egoist-data")), output);
         } finally {
             NodePresence.process(root.resolve("etc/egoist/egoist-data")).ifPresent(node -> {
                 node.destroyForcibly();
