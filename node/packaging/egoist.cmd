@@ -30,6 +30,7 @@ if not exist "%_egoist_jar%" goto no_jar
 if not defined JAVA_HOME goto search_path
 set "_egoist_java=%JAVA_HOME:"=%\bin\java.exe"
 if exist "%_egoist_java%" goto check_java
+echo egoist: JAVA_HOME has no bin\java.exe, so the Java on the path is used>&2
 :search_path
 for %%j in (java.exe) do set "_egoist_java=%%~$PATH:j"
 if not defined _egoist_java goto no_java
@@ -57,6 +58,8 @@ if "%_egoist_user:MaxRAM=%"=="%_egoist_user%" set "_egoist_options=%_egoist_opti
 :run
 set "_egoist_commit=unknown"
 if exist "%_egoist_home%\lib\commit" set /p _egoist_commit=<"%_egoist_home%\lib\commit"
+rem Java 17 would write redirected output and logs in a code page, and lose the characters that it lacks.
+set _egoist_options=%_egoist_options% -Dfile.encoding=UTF-8
 "%_egoist_java%" %_egoist_options% "-Degoist.home=%_egoist_home%" "-Degoist.commit=%_egoist_commit%" -jar "%_egoist_jar%" %_egoist_arguments%
 exit /b %errorlevel%
 
@@ -86,7 +89,7 @@ for %%c in (run what-if validate data init report plot compare trace list schema
 for %%c in (dev invite join remove deploy ca start service bootstrap reload leave identity connect streams test publish subscribe) do (
   if "%_egoist_word%"=="%%c" set "_egoist_programs=node"
 )
-for %%c in (doctor why lsdb decode status members neighbors rtt path routes graph events measurements) do (
+for %%c in (doctor why lsdb decode status members neighbors neighbours rtt path routes graph events measurements) do (
   if "%_egoist_word%"=="%%c" set "_egoist_programs=node"
 )
 for %%c in (config explain) do if "%_egoist_word%"=="%%c" set "_egoist_programs=sim node"

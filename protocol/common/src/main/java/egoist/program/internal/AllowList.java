@@ -98,7 +98,7 @@ public final class AllowList {
         String file = String.valueOf(program.getFileName());
         return new InvalidProgramException(
                 ConfigCodes.NOT_STARTED,
-                "would start " + file + (file.endsWith(".py") ? " with python3" : "") + "; if you trust " + advice);
+                "would start " + file + (file.endsWith(".py") ? " with Python" : "") + "; if you trust " + advice);
     }
 
     /** Allows a folder and its subfolders. Returns the folder's path with symbolic links resolved. */
