@@ -320,8 +320,9 @@ public final class CircuitEnd {
         return version != StreamVersion.PLAIN;
     }
 
-    StreamVersion version() {
-        return version;
+    /** Returns whether streams always wait for their window. No relay can die on a direct route, and older nodes acknowledge too rarely. */
+    boolean isWindowed() {
+        return !route.isDirect() && version == StreamVersion.WINDOWED;
     }
 
     boolean isAttached() {

@@ -28,6 +28,9 @@ public final class EntryStream extends StreamEnd {
     private static final String NO_ANSWER = "no answer";
     private static final long MIN_FETCH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** How long a relay goes unchecked while the client does not read, so that no keep-alive can arrive. */
+    private static final long UNCHECKED_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private final EntryStreams table;
     private final RouteSelector selector;
     private final Request request;
@@ -53,6 +56,9 @@ public final class EntryStream extends StreamEnd {
     private long fetchNanos;
 
     private long fetchPauseNanos;
+    /** When the route was last known to work, or the client last read. */
+    private long confirmedNanos;
+
     private boolean droppedBacklog;
     private @Nullable Refusal refusal;
     private volatile String dialFailure = NO_ANSWER;
@@ -102,6 +108,7 @@ public final class EntryStream extends StreamEnd {
         this.beganNanos = overlay.nanos();
         this.connectingUntilNanos = beganNanos;
         this.fetchNanos = beganNanos;
+        this.confirmedNanos = beganNanos;
     }
 
     // The methods below search for a connection (circuit) that can carry the stream.
@@ -153,7 +160,9 @@ public final class EntryStream extends StreamEnd {
         if (!open) {
             return Purpose.OPEN;
         }
-        if (current == null || (now - heardNanos > SILENCE_NANOS && !hasGap())) {
+        // Behind a relay that has died in silence, the exit would give up before a paused client finds out.
+        long overdue = now - confirmedNanos - Math.min(UNCHECKED_NANOS, overlay.routeWaitNanos() / 2 + SILENCE_NANOS);
+        if (current == null || (Math.max(overdue, now - heardNanos) > SILENCE_NANOS && !hasGap())) {
             return Purpose.RECOVER;
         }
         if (!selector.isAllowed(peer, route())) {
@@ -168,7 +177,7 @@ public final class EntryStream extends StreamEnd {
         }
         boolean starved =
                 (isStarved() && now - fetchNanos >= 0) || (gauge.isPeerStarved() && received > relievedPosition);
-        return starved ? Purpose.ACKNOWLEDGE : Purpose.NONE;
+        return starved || overdue > 0 ? Purpose.ACKNOWLEDGE : Purpose.NONE;
     }
 
     @Override
@@ -386,6 +395,7 @@ public final class EntryStream extends StreamEnd {
     private void exchanged(long position) {
         long now = overlay.nanos();
         relievedPosition = offeredPosition;
+        confirmedNanos = now;
         fetchPauseNanos = position > acknowledged()
                 ? 0
                 : Math.min(SILENCE_NANOS, Math.max(MIN_FETCH_PAUSE_NANOS, 2 * fetchPauseNanos));
@@ -406,6 +416,7 @@ public final class EntryStream extends StreamEnd {
             search.succeeded(winner.circuit.route(), selector);
         }
         selector.answered(peer, winner.circuit.route(), request.pinned() != null);
+        confirmedNanos = overlay.nanos();
         atLimit = false;
         dialFailure = NO_ANSWER;
         stopSearch();
@@ -464,6 +475,8 @@ public final class EntryStream extends StreamEnd {
     @Override
     void maintain(long now) {
         super.maintain(now);
+        boolean deaf = gauge.isReadBlocked() && current != null && current.circuit.isWindowed();
+        confirmedNanos = deaf ? confirmedNanos : now;
         dropBacklog(now);
         followLinks(now);
         if (!open && now - beganNanos > OPEN_TIMEOUT_NANOS) {

@@ -407,8 +407,7 @@ public abstract class StreamEnd {
         current = next;
         route = next.circuit.route();
         resumable = next.circuit.isResumable();
-        // No relay can die on a direct route, and an older node acknowledges too rarely for a small window.
-        window.setStrict(!route.isDirect() && next.circuit.version() == StreamVersion.WINDOWED);
+        window.setStrict(next.circuit.isWindowed());
         heardNanos = overlay.nanos();
         gauge.routeChanged(heardNanos);
     }

@@ -196,6 +196,17 @@ class PathStreamsTest {
     }
 
     @Test
+    void aPausedDownloadLeavesASilentRelayBeforeTheExitGivesUp() {
+        Pair pair = network.forward(Plan.sending(10).pausingReads(5, 1200), Plan.sending(3_000_000));
+        awaitRoute(pair, UPPER, 5);
+        network.run(150);
+        assertEquals(UPPER, pair.atEntry.stream.route());
+        network.down.add(UPPER);
+        network.await("the end", 1200, pair::isDone);
+        assertEquals(new Observed(3_000_000, Ending.END), pair.client.observed());
+    }
+
+    @Test
     void tinyWritesDoNotWaitForATimer() {
         network = apart(ModelNetwork.NO_HEAP);
         network.await("a route", 10, network.forward(Plan.sending(1), Plan.sending(1))::isDone);
