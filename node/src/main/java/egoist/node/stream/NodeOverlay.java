@@ -273,7 +273,7 @@ final class NodeOverlay implements Overlay {
                     case EXCLUDED -> " is excluded by the exit";
                 };
         if (refused == LegRefused.Reason.BUSY) {
-            registry.limits().reached("the relay " + cause + ", and refuses circuits of this node");
+            registry.limits().reached("the relay " + cause + ", and refuses or closes circuits of this node");
         }
         String text = relays.equals(List.of(named))
                 ? "the relay " + cause

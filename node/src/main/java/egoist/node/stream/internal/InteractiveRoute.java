@@ -162,7 +162,7 @@ final class InteractiveRoute {
 
     private void changed(Choice.Reason reason, long now) {
         choose(reason, now);
-        if (!choice.route().isDirect() || !overlay.needsRelay(exit)) {
+        if (!choice.route().isDirect() || !overlay.cannotConnect(exit)) {
             overlay.routeChanged(
                     exit,
                     choice,

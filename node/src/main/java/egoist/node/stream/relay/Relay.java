@@ -230,8 +230,11 @@ public final class Relay {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                permit.usedNanos = awaitTurn(joint.entry, read);
+                permit.waiting.incrementAndGet();
+                awaitTurn(joint.entry, read);
                 out.write(buffer, 0, read);
+                permit.usedNanos = legs.nanos();
+                permit.waiting.decrementAndGet();
                 own.add(read);
                 all.add(read);
                 buffer = fit(buffer, read);
@@ -252,19 +255,15 @@ public final class Relay {
         return read < SMALL && buffer.length > MIN_BUFFER ? new byte[MIN_BUFFER] : buffer;
     }
 
-    /** Waits until the rate limit lets that many bytes pass, and returns the time. */
-    private long awaitTurn(GlobalId entry, int length) throws InterruptedException {
+    private void awaitTurn(GlobalId entry, int length) throws InterruptedException {
         synchronized (limiter) {
             FairRateLimiter.Piece piece = limiter.enqueue(entry, length);
-            long now = legs.nanos();
-            long wait = limiter.serve(now);
+            long wait = limiter.serve(legs.nanos());
             while (!piece.isServed()) {
                 TimeUnit.NANOSECONDS.timedWait(limiter, Math.max(wait, KILO * KILO));
-                now = legs.nanos();
-                wait = limiter.serve(now);
+                wait = limiter.serve(legs.nanos());
                 limiter.notifyAll();
             }
-            return now;
         }
     }
 

@@ -6,15 +6,20 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares a limited number of circuits among the nodes that ask for them. One node may take all. At the limit, a node
- * that has fewer than its share gets a permit from the node that has the most.
+ * Shares a limited number of circuits among the nodes that ask for them. One node may take all. At the limit, idle circuits
+ * give way first. Then a node that has fewer than its share gets a permit from the node that has the most.
  *
  * @param <K> identifies a requesting node
  */
 final class RelayPermits<K> {
+    /** The silence that shows a circuit to carry no stream. One with a stream has a keep-alive every 5 s. */
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(8);
+
     @GuardedBy("this")
     private final Map<K, Set<Permit>> taken = new HashMap<>();
 
@@ -24,6 +29,9 @@ final class RelayPermits<K> {
 
         /** When the circuit last carried something. */
         volatile long usedNanos;
+
+        /** The number of directions whose data wait to be passed on. Such a circuit is silent, but not idle. */
+        final AtomicInteger waiting = new AtomicInteger();
 
         /**
          * Creates a permit that is not granted yet.
@@ -41,7 +49,10 @@ final class RelayPermits<K> {
         Permit revoked = null;
         synchronized (this) {
             if (taken() >= limit) {
-                revoked = removeSurplus(taken.getOrDefault(entry, Set.of()).size() + 1);
+                revoked = removeIdle(permit.usedNanos);
+                revoked = revoked != null
+                        ? revoked
+                        : removeSurplus(taken.getOrDefault(entry, Set.of()).size() + 1);
                 if (revoked == null) {
                     return false;
                 }
@@ -52,6 +63,19 @@ final class RelayPermits<K> {
             revoked.revoke.run();
         }
         return true;
+    }
+
+    @GuardedBy("this")
+    private @Nullable Permit removeIdle(long nowNanos) {
+        for (Set<Permit> own : taken.values()) {
+            for (Permit permit : own) {
+                if (nowNanos - permit.usedNanos > IDLE_NANOS && permit.waiting.get() == 0) {
+                    own.remove(permit);
+                    return permit;
+                }
+            }
+        }
+        return null;
     }
 
     /** Removes the longest unused permit of the node that has the most, if it has more than that many. */
@@ -70,7 +94,10 @@ final class RelayPermits<K> {
     }
 
     synchronized void release(K entry, Permit permit) {
-        taken.computeIfPresent(entry, (key, own) -> own.remove(permit) && own.isEmpty() ? null : own);
+        taken.computeIfPresent(entry, (key, own) -> {
+            own.remove(permit);
+            return own.isEmpty() ? null : own;
+        });
     }
 
     synchronized int taken() {

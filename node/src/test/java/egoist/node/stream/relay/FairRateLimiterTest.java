@@ -47,6 +47,20 @@ class FairRateLimiterTest {
     }
 
     @Test
+    void anIdleCircuitGivesWayToAnyNodeButAStalledOneDoesNot() {
+        RelayPermits<String> permits = new RelayPermits<>();
+        List<String> revoked = new ArrayList<>();
+        RelayPermits.Permit stalled = new RelayPermits.Permit(() -> revoked.add("stalled"), 0);
+        stalled.waiting.set(1);
+        assertTrue(permits.take("a", stalled, 2));
+        assertTrue(permits.take("b", new RelayPermits.Permit(() -> revoked.add("idle"), 0), 2));
+        assertFalse(permits.take("a", new RelayPermits.Permit(() -> {}, 6_000_000_000L), 2));
+        assertTrue(permits.take("a", new RelayPermits.Permit(() -> {}, 9_000_000_000L), 2));
+        assertFalse(permits.take("a", new RelayPermits.Permit(() -> {}, 9_000_000_000L), 2));
+        assertEquals(List.of("idle"), revoked);
+    }
+
+    @Test
     void oneNodeMayTakeAllPermitsUntilOthersWantTheirShare() {
         RelayPermits<String> permits = new RelayPermits<>();
         List<String> revoked = new ArrayList<>();
