@@ -39,6 +39,9 @@ import tools.jackson.databind.JsonNode;
 public final class MeasurementsCommand implements Callable<Integer> {
     private static final long PAUSE_MILLIS = 500;
 
+    /** A few lines may be unsteady in any overlay. */
+    private static final double DISPUTED_SHARE = 0.1;
+
     @Spec
     private CommandSpec spec;
 
@@ -66,6 +69,11 @@ public final class MeasurementsCommand implements Callable<Integer> {
         awaitReady();
         JsonNode members = RoundTrips.collect(node.client());
         RoundTrips trips = RoundTrips.of(members);
+        if (trips.disputed() > DISPUTED_SHARE * trips.measured()) {
+            warn(
+                    "the two ends of " + trips.disputed() + " of " + trips.measured()
+                            + " pairs report different round trips; if nodes have just started or were busy, ask again in a few minutes");
+        }
         PrintWriter printed = spec.commandLine().getOut();
         Path file = out;
         if (file == null) {
@@ -115,12 +123,14 @@ public final class MeasurementsCommand implements Callable<Integer> {
             status = node.client().get("/v1/status");
         }
         if (!status.path("ready").asBoolean(true)) {
-            Terminal.say(
-                    spec.commandLine().getErr(),
-                    "warning: the node is not ready, so it may know only a part of the overlay: "
-                            + status.path("notReady").asString(""));
-            spec.commandLine().getErr().flush();
+            warn("the node is not ready, so it may know only a part of the overlay: "
+                    + status.path("notReady").asString(""));
         }
+    }
+
+    private void warn(String text) {
+        Terminal.say(spec.commandLine().getErr(), "warning: " + text);
+        spec.commandLine().getErr().flush();
     }
 
     static void write(Path file, String text) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.cli.ExitCodes;
 import egoist.node.Await;
 import egoist.node.Endpoint;
+import egoist.node.client.internal.RoundTrips;
 import egoist.node.http.About;
 import egoist.node.http.StatusServer;
 import egoist.node.http.Token;
@@ -75,6 +76,14 @@ class MeasurementsCommandTest {
             assertEquals(ExitCodes.USAGE, again.code());
             assertTrue(again.err().contains("mine.csv exists already and is not overwritten"), again.err());
         }
+    }
+
+    @Test
+    void endsThatDisagreeBeyondTheNoiseAreCounted() {
+        long[][] micros = {
+            {0, 100_000, 500, 100_000}, {115_000, 0, -1, 50_000}, {1_500, -1, 0, 9_000}, {130_000, 50_000, 1_000, 0}
+        };
+        assertEquals(2, new RoundTrips(List.of("a", "b", "c", "d"), micros).disputed());
     }
 
     @Test

@@ -16,6 +16,8 @@ import tools.jackson.databind.JsonNode;
  */
 public record RoundTrips(List<String> names, long[][] micros) {
     private static final long PAUSE_MILLIS = 100;
+    private static final long NOISE_MICROS = 2_000;
+    private static final double NOISE_SHARE = 0.2;
 
     /**
      * Builds the matrix from the {@code members} of {@code /v1/measurements}, whose link costs are one-way delays
@@ -51,6 +53,19 @@ public record RoundTrips(List<String> names, long[][] micros) {
                                 .count()
                         - size())
                 / 2;
+    }
+
+    /** Returns the number of pairs whose two ends report clearly different round trips, as they do after an overload. */
+    public long disputed() {
+        long disputed = 0;
+        for (int from = 0; from < size(); from++) {
+            for (int to = 0; to < from; to++) {
+                long least = Math.min(micros[from][to], micros[to][from]);
+                long excess = Math.max(micros[from][to], micros[to][from]) - least;
+                disputed += excess > Math.max(NOISE_MICROS, NOISE_SHARE * least) ? 1 : 0;
+            }
+        }
+        return disputed;
     }
 
     /** Returns the matrix in the simulator's CSV format: milliseconds, {@code nan} for unknown values, no header. */
