@@ -44,7 +44,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
             "130:interrupted"
         })
 final class WhatIfCommand implements Callable<Integer> {
-    private static final List<String> NODE_OPTIONS = List.of("--api", "--config", "--timeout");
+    private static final List<String> NODE_OPTIONS = List.of("--api", "--config");
 
     @Parameters(
             arity = "0..1",
@@ -68,9 +68,11 @@ final class WhatIfCommand implements Callable<Integer> {
     @Nullable
     String config;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", description = "how long to wait for an answer of the node")
-    @Nullable
-    String timeout;
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "how long to wait for an answer of the node; default ${DEFAULT-VALUE}")
+    String timeout = "30";
 
     @Option(
             names = "--set",
@@ -110,7 +112,7 @@ final class WhatIfCommand implements Callable<Integer> {
         List<String> ofRun = new ArrayList<>();
         for (OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {
             String name = option.longestName();
-            if (!name.equals("--out")) {
+            if (!name.equals("--out") && !name.equals("--timeout")) {
                 option.originalStringValues()
                         .forEach(value -> (NODE_OPTIONS.contains(name) ? ofNode : ofRun).add(name + "=" + value));
             }
@@ -147,6 +149,7 @@ final class WhatIfCommand implements Callable<Integer> {
             return file;
         }
         Path folder = Path.of(out.toAbsolutePath().normalize() + ".measured");
+        ofNode.add(0, "--timeout=" + timeout);
         try {
             NodeMeasurements.fetch(ShippedScenarios.here().home(), ofNode, folder);
         } catch (IOException e) {

@@ -79,7 +79,8 @@ record TodaysRivals(PresentOverlay overlay) {
                 .filter(policy -> !PolicyProfile.orOwn(policy.name()).isMesh())
                 .map(policy -> overlay.isBothWays() ? Math.max(2, policy.degree() / 2 * 2) : policy.degree())
                 .orElse((int) Math.max(
-                        overlay.isBothWays() ? 2 : 1, Math.rint(overlay.links().size() / (double) overlay.size())));
+                        overlay.isBothWays() ? 2 : 1,
+                        Math.rint(overlay.distinct().size() / (double) overlay.size())));
     }
 
     /** Returns the largest k with which a node has at most today's number of links; 0 if there is none. */

@@ -141,6 +141,26 @@ class WhatIfTest {
         assertEquals(4, row("balanced-best-response-running").degree());
     }
 
+    /** The ring is far worse than other random links, but k-random would keep it. */
+    @Test
+    void aPolicyThatKeepsItsLinksGainsNothingByWaiting() throws IOException {
+        String delays = overlay(20, 2, false);
+        running(20, "k-random", 2, "");
+        JsonNode verdict = verdict(delays, "--set=policies=k-random");
+        assertTrue(row("k-random").cost().mean() < 0.9 * row("today").cost().mean());
+        assertEquals("keep false", verdict.path("action").asString() + " " + verdict.path("wait"));
+    }
+
+    @Test
+    void aMatrixOfOnlyThePresentLinksSaysWhyNothingIsBetter() throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("mine.csv"), "0,10,nan,10\n10,0,10,nan\nnan,10,0,10\n10,nan,10,0\n");
+        Files.writeString(folder.resolve("mine.links.csv"), "from,to\n0,1\n1,2\n2,3\n3,0\n");
+        String said = words(whatIf("--set=network.latency.file=" + file).out());
+        assertTrue(said.contains("33.3 % of the pairs have no measured delay"), said);
+        assertTrue(said.contains("today has one-way links, because its links have no reverse"), said);
+    }
+
     @Test
     void theRunningPolicyKeepsItsOwnKAmongRivalsWithAnother() throws IOException {
         String delays = overlay(12, 3, false);
@@ -215,6 +235,16 @@ class WhatIfTest {
         Run run = whatIf("--set=network.latency.file=" + file, "--set=today-links=both-ways");
         assertEquals((3 * 5 + 4 * middle + 3 * 10) / 6, row("today").cost().mean(), 1e-6);
         assertEquals(warned, run.err().contains("lacks the delay of 1 linked pair"), run.err());
+    }
+
+    @Test
+    void theSpellingOfANameDoesNotChangeTheRivals() throws IOException {
+        String delays = overlay(6, 1, true);
+        Files.writeString(folder.resolve("mine.nodes.csv"), "index,name\n0,n0\n1,n1\n2,n2\n3,n3\n4,n4\n5,n5\n");
+        Path links = folder.resolve("mine.links.csv");
+        Files.writeString(links, Files.readString(links).replaceAll("(\\d),(\\d)", "n$1,N$2"));
+        whatIf(delays);
+        assertEquals(12, row("random-regular").value(ResultColumn.DIRECTED_LINKS));
     }
 
     @Test

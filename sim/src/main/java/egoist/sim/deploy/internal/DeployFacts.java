@@ -9,6 +9,7 @@ import egoist.protocol.policy.internal.HiddenMembers;
 import egoist.protocol.policy.internal.InLinkLimit;
 import egoist.protocol.policy.internal.SeeksAllPaths;
 import egoist.sim.data.DataException;
+import egoist.sim.policy.internal.Knowledge;
 import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.Sweep;
@@ -53,6 +54,7 @@ public final class DeployFacts {
         Map<String, Object> facts = new LinkedHashMap<>();
         overlay.running().ifPresent(policy -> facts.put("running", running(policy, overlay, scenario)));
         facts.put("lacks_reverses", overlay.lacksReverses());
+        facts.put("unmeasured", overlay.unmeasured());
         List<Map<String, Object>> rows = new ArrayList<>();
         for (Scenario.Chosen<WiringPolicy> entry : scenario.policies()) {
             for (int k : entry.label().equals(PresentOverlay.TODAY) ? List.<Integer>of() : scenario.degrees()) {
@@ -77,6 +79,11 @@ public final class DeployFacts {
         RunningPolicy.of(overlay, scenario.policies()).ifPresent(row -> {
             running.put("row_policy", row.entry().label());
             running.put("row_k", row.degree());
+            running.put(
+                    "adapts",
+                    PolicyProfile.orOwn(row.entry().name())
+                                    .knows(row.entry().selection().values())
+                            != Knowledge.MEMBERS);
         });
         return running;
     }

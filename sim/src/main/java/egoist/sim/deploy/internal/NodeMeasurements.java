@@ -67,7 +67,10 @@ public final class NodeMeasurements {
         Path jar = home.resolve("lib/egoist-node.jar");
         if (Files.isRegularFile(jar)) {
             return List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-jar", jar.toString());
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-Degoist.terminal=" + System.getProperty("egoist.terminal", "0"),
+                    "-jar",
+                    jar.toString());
         }
         if (!Files.isRegularFile(home.resolve("egoist"))) {
             throw new UserError("only the launcher 'egoist' can ask a node; name a file of delays or a recording");

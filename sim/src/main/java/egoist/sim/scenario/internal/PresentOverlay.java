@@ -5,6 +5,7 @@ import egoist.sim.data.DataFile;
 import egoist.sim.data.FileSummary;
 import egoist.sim.data.LinkFile;
 import egoist.sim.data.Table;
+import egoist.sim.network.internal.PeerResolver;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jgrapht.Graph;
 import org.jgrapht.Graphs;
 import org.jgrapht.alg.connectivity.ConnectivityInspector;
@@ -23,9 +25,10 @@ import org.jgrapht.graph.DefaultEdge;
  * A real overlay, as the files beside its delays describe it.
  *
  * @param size the number of members
+ * @param missing the share of their pairs that have no delay
  * @param links each direction of a link once, by the names of its ends
  */
-public record PresentOverlay(Path linkFile, int size, Set<Link> links, Optional<MemberFile> members) {
+public record PresentOverlay(Path linkFile, int size, double missing, Set<Link> links, Optional<MemberFile> members) {
     /** The key that adds the present links to a study, and the label of their row. */
     public static final String TODAY = "today";
 
@@ -65,23 +68,47 @@ public record PresentOverlay(Path linkFile, int size, Set<Link> links, Optional<
                 links.add(new Link(ends.to(), ends.from()));
             }
         });
-        return new PresentOverlay(file, delays.understood().nodes(), links, MemberFile.read(beside(delays, "members")));
+        return new PresentOverlay(
+                file,
+                delays.understood().nodes(),
+                delays.understood().missing(),
+                links,
+                MemberFile.read(beside(delays, "members")));
+    }
+
+    /** Returns the links with one spelling of each name. */
+    public Set<Link> distinct() {
+        return links.stream()
+                .map(link -> new Link(PeerResolver.key(link.from), PeerResolver.key(link.to)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the share of the links whose reverse is listed too. */
+    private double mutualShare() {
+        Set<Link> all = distinct();
+        return all.stream().filter(link -> all.contains(link.reverse())).count() / (double) all.size();
     }
 
     /** Returns whether the links carry traffic in both directions. */
     public boolean isBothWays() {
-        return links.stream().filter(link -> links.contains(link.reverse())).count() >= MIN_MUTUAL_SHARE * links.size();
+        return mutualShare() >= MIN_MUTUAL_SHARE;
     }
 
-    /** Returns whether a user has listed links without their reverse, which would connect more pairs. */
+    /** Returns whether a user has listed links without their reverse: either all, or so many that paths are missing. */
     public boolean lacksReverses() {
         Graph<String, DefaultEdge> graph = new DefaultDirectedGraph<>(DefaultEdge.class);
-        links.forEach(link -> Graphs.addEdgeWithVertices(graph, link.from, link.to));
-        return running().isEmpty()
-                && new KosarajuStrongConnectivityInspector<>(graph)
-                                .stronglyConnectedSets()
-                                .size()
-                        > new ConnectivityInspector<>(graph).connectedSets().size();
+        distinct().forEach(link -> Graphs.addEdgeWithVertices(graph, link.from, link.to));
+        boolean split = new KosarajuStrongConnectivityInspector<>(graph)
+                        .stronglyConnectedSets()
+                        .size()
+                > new ConnectivityInspector<>(graph).connectedSets().size();
+        return running().isEmpty() && (split || mutualShare() == 0);
+    }
+
+    /** Returns the share of all pairs that have no delay, beyond those of two hidden members, which cannot link. */
+    public double unmeasured() {
+        double hidden = reach().hidden();
+        return missing > 0 ? Math.max(0, missing - hidden * (hidden - 1) / size / (size - 1)) : 0;
     }
 
     public Optional<MemberFile.Policy> running() {

@@ -11,15 +11,17 @@ import java.util.stream.Stream;
  *
  * @param today the present links
  * @param running the row of the policy and k that the overlay runs, if they are known
+ * @param adapts whether that policy chooses by costs. The row of one that does not shows only other draws of its links.
  * @param rivals all other rows except meshes, the best first
  */
-record Advice(AdviceRow today, Optional<AdviceRow> running, List<AdviceRow> rivals) {
+record Advice(AdviceRow today, Optional<AdviceRow> running, boolean adapts, List<AdviceRow> rivals) {
     /** Shorter paths are worth a deployment from this gain on. Nodes differ from their simulation by about 2 %. */
     static final double MIN_GAIN = 0.03;
 
     /** Returns the row to beat. An overlay that has not yet settled gains by waiting, and not by a deployment. */
     AdviceRow baseline() {
-        return running.filter(row -> AdviceRow.BEST_FIRST.compare(row, today) < 0)
+        return running.filter(
+                        row -> adapts ? AdviceRow.BEST_FIRST.compare(row, today) < 0 : row.missing() < today.missing())
                 .orElse(today);
     }
 

@@ -61,7 +61,11 @@ record AdviceRows(Advice advice, List<AdviceRow> meshes, JsonNode facts) {
                 .collect(Collectors.groupingBy(
                         row -> Treatment.isMesh(row.treatment().policy())));
         return new AdviceRows(
-                new Advice(today, running, byMesh.getOrDefault(false, List.of())),
+                new Advice(
+                        today,
+                        running,
+                        facts.path("running").path("adapts").asBoolean(true),
+                        byMesh.getOrDefault(false, List.of())),
                 byMesh.getOrDefault(true, List.of()).stream().limit(1).toList(),
                 facts);
     }

@@ -31,6 +31,9 @@ public final class AdviceText {
 
     private static final int WIDTH = 80;
 
+    /** Rivals hardly lose by a smaller share of pairs that they cannot choose. */
+    private static final double MAX_UNMEASURED = 0.05;
+
     private final Advice advice;
     private final List<AdviceRow> meshes;
     private final JsonNode facts;
@@ -52,9 +55,13 @@ public final class AdviceText {
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
         JsonNode running = facts.path("running");
-        if (facts.path("lacks_reverses").asBoolean(false) && advice.today().missing() > 0) {
-            notes.add("today lacks paths, because its links have no reverse; '--set today-links=both-ways' uses them"
-                    + " both ways");
+        if (facts.path("lacks_reverses").asBoolean(false)) {
+            notes.add((advice.today().missing() > 0 ? "today lacks paths" : "today has one-way links")
+                    + ", because its links have no reverse; '--set today-links=both-ways' uses them both ways");
+        }
+        if (facts.path("unmeasured").asDouble(0) > MAX_UNMEASURED) {
+            notes.add(percent(facts.path("unmeasured").asDouble(0))
+                    + " of the pairs have no measured delay, so no rival could choose them");
         }
         if (running.isObject() && !running.has("row_policy")) {
             notes.add("the running policy " + running.path("policy").asString("")
@@ -90,7 +97,7 @@ public final class AdviceText {
         }
         String gain = percent(best.gainOver(advice.baseline()));
         return Advice.isWorthwhile(best, advice.baseline())
-                ? "needs more seeds to be significant"
+                ? "is not significant; raise 'seeds'"
                 : "gains only " + gain + ", under " + Math.round(100 * Advice.MIN_GAIN) + " %";
     }
 
@@ -99,7 +106,9 @@ public final class AdviceText {
         String beyond =
                 baseline.equals(advice.today()) ? "" : " (" + length(row, baseline) + " than the running policy's row)";
         return "Deploy " + row.name() + ": it has " + gain(row) + beyond + missing(row)
-                + ". Run this where the overlay was founded or 'dev' was started:";
+                + (facts.has("running")
+                        ? ". Run this where the overlay was founded or 'dev' was started:"
+                        : ". If Egoist's nodes form the overlay, run this in the founder's folder:");
     }
 
     private String keep() {
@@ -110,7 +119,8 @@ public final class AdviceText {
                                 + running.path("k").asInt(0)
                         : "");
         if (advice.isUnsettled()) {
-            return keep + ", and wait. Once it has settled, it should have " + gain(advice.baseline())
+            return keep + ", and wait. Once it has settled, it should "
+                    + (advice.adapts() ? "have " + gain(advice.baseline()) : "connect more pairs")
                     + missing(advice.baseline()) + ".";
         }
         return keep + "."

@@ -37,7 +37,10 @@ class AdviceRuleTest {
 
     private static Advice advice(AdviceRow today, Optional<AdviceRow> running, AdviceRow... rivals) {
         return new Advice(
-                today, running, Stream.of(rivals).sorted(AdviceRow.BEST_FIRST).toList());
+                today,
+                running,
+                true,
+                Stream.of(rivals).sorted(AdviceRow.BEST_FIRST).toList());
     }
 
     private static String advised(AdviceRow today, AdviceRow... rivals) {
