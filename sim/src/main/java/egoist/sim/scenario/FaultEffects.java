@@ -160,12 +160,12 @@ final class FaultEffects {
     }
 
     /** Returns whether a fault is a crash that takes effect before another fault starts. */
-    private boolean precedes(int index, int other) {
-        Fault fault = faults.get(index);
-        Fault later = faults.get(other);
+    private boolean precedes(int first, int second) {
+        Fault fault = faults.get(first);
+        Fault later = faults.get(second);
         return fault.isCrash()
                 && (fault.fromMicros() < later.fromMicros()
-                        || (fault.fromMicros() == later.fromMicros() && (index < other || !later.isCrash())));
+                        || (fault.fromMicros() == later.fromMicros() && (first < second || !later.isCrash())));
     }
 
     private String verb(String prefix) {
