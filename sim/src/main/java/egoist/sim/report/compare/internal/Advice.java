@@ -36,15 +36,24 @@ record Advice(AdviceRow today, Optional<AdviceRow> running, boolean adapts, List
         return deployable.stream().filter(row -> row.missing() <= fewest).toList();
     }
 
-    /** Returns the best candidate that connects more pairs than the baseline, or significantly shortens its paths enough. */
+    /** Returns the best improvement, or a recommended one if the step from there to the best would not be worthwhile. */
     Optional<AdviceRow> change() {
+        List<AdviceRow> improvements = improvements();
+        return improvements.stream()
+                .filter(row -> row.isRecommended() && !isWorthwhile(improvements.get(0), row))
+                .findFirst()
+                .or(() -> improvements.stream().findFirst());
+    }
+
+    /** Returns the candidates that connect more pairs than the baseline, or significantly shorten its paths enough. */
+    List<AdviceRow> improvements() {
         List<AdviceRow> candidates = candidates();
         double[] p = Judge.holm(candidates.stream().mapToDouble(this::pValue).toArray());
         return IntStream.range(0, p.length)
                 .filter(i -> isWorthwhile(candidates.get(i), baseline())
                         && (candidates.get(i).missing() < baseline().missing() || p[i] < Ranking.LEVEL))
                 .mapToObj(candidates::get)
-                .findFirst();
+                .toList();
     }
 
     /** Returns whether the running policy should still improve on the present links. */

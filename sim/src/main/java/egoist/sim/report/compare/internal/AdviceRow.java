@@ -1,5 +1,6 @@
 package egoist.sim.report.compare.internal;
 
+import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.report.results.ResultRows;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
@@ -35,6 +36,11 @@ record AdviceRow(Treatment treatment, List<ResultRows.Run> runs, String entry, S
     /** Returns the share by which its paths are shorter than those of another row. */
     double gainOver(AdviceRow other) {
         return 1 - pathCost() / other.pathCost();
+    }
+
+    /** Returns whether the manual recommends its policy for nodes, because it loses few paths in a crash. */
+    boolean isRecommended() {
+        return PolicyProfile.orOwn(treatment.policy()).has(PolicyProfile.Trait.RECOMMENDED);
     }
 
     String name() {

@@ -95,6 +95,9 @@ public final class AdviceText {
         if (!best.obstacle().isEmpty()) {
             return best.obstacle();
         }
+        if (change.isPresent() && advice.improvements().contains(best)) {
+            return "beats a recommended policy by only " + percent(best.gainOver(change.get()));
+        }
         String gain = percent(best.gainOver(advice.baseline()));
         return Advice.isWorthwhile(best, advice.baseline())
                 ? "is not significant; raise 'seeds'"

@@ -59,6 +59,14 @@ class AdviceRuleTest {
     }
 
     @Test
+    void aRecommendedPolicyIsPreferredWithinTheSameThreshold() {
+        String recommended = "balanced-best-response";
+        assertEquals(recommended, advised(TODAY, row("a", 80, 0.1, 0), row(recommended, 82, 0.1, 0)));
+        assertEquals("a", advised(TODAY, row("a", 80, 0.1, 0), row(recommended, 83, 0.1, 0)));
+        assertEquals("a", advised(TODAY, row("a", 96, 0.1, 0), row(recommended, 98, 0.1, 0)));
+    }
+
+    @Test
     void pathsThatExistCountBeforeTheirLength() {
         assertEquals("keep", advised(TODAY, row("a", 50, 0.1, 0.001)));
         assertEquals("b", advised(row("today", 100, 0, 0.2), row("a", 50, 0.1, 0.1), row("b", 120, 0.1, 0)));
