@@ -205,8 +205,9 @@ public final class DevCommand implements Callable<Integer> {
             out.println(
                     "a bootstrap node and " + nodes + " nodes run on 127.0.0.1, k " + degree() + ", epoch " + epoch);
             out.println("  live map  http://" + address + "/");
-            Terminal.say(out, "  a page    ", streams.text());
-            Terminal.say(out, "  messages  ", messages.text());
+            out.println("  a page    " + streams.address() + " of n2, by n1's fastest route");
+            out.println("            " + streams.pinnedAddress() + " the same, along the links");
+            out.println("  messages  " + messages.text());
             out.println("  files     " + folder.path());
             String apiOption = api.port() == NodeFormat.API_PORT && !hasRealNode() ? "" : " --api " + address;
             suggest(out, apiOption, trialOption, " --token-file " + ConfigSource.word(token));

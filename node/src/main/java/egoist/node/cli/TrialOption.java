@@ -84,6 +84,11 @@ final class TrialOption {
             throw new UserError(
                     "this folder belongs to several overlays, so add one of:\n " + String.join("\n ", choices));
         }
+        if (choices.isEmpty() && !TrialFolder.markedIn(Path.of(".")).isEmpty()) {
+            throw new UserError(
+                    NodeExitCodes.UNREACHABLE,
+                    "the trial overlay of this folder no longer runs; start another with 'egoist node dev'");
+        }
         return trials.isEmpty() ? null : trials.get(0);
     }
 

@@ -73,7 +73,10 @@ class DevOverlayTest {
     }
 
     @Test
-    void withoutATrialCommandsSayWhereToRunThem() {
+    void withoutATrialCommandsSayWhereToRunThem() throws Exception {
+        Files.writeString(
+                here.resolve(".egoist-dev1"), logs.resolve("egoist-dev1").toString());
+        assertOutput(NodeExitCodes.UNREACHABLE, "no longer runs", runHere("deploy", "--k=4"));
         assertOutput(
                 NodeExitCodes.UNREACHABLE,
                 "no trial overlay is running in",

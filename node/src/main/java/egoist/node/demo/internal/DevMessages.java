@@ -27,6 +27,8 @@ public final class DevMessages implements AutoCloseable {
     public static final String TOPIC = "news";
     private static final long PERIOD_SECONDS = 5;
 
+    private static final Duration PRINT_PAUSE = Duration.ofMinutes(1);
+
     /** Larger trees change often, and would push the suggested commands off the screen. The map shows them. */
     private static final int MAX_PRINTED_HOPS = 6;
 
@@ -46,12 +48,13 @@ public final class DevMessages implements AutoCloseable {
     private long publishedNanos;
     private Set<List<String>> previousTree = Set.of();
     private Set<List<String>> printedTree = Set.of();
+    private long nextPrintNanos = System.nanoTime();
     private int published;
 
     /**
      * Lists the topic on all members and starts publishing.
      *
-     * @param out receives the message's tree whenever that has changed
+     * @param out receives the message's tree when that has changed, at most once a minute
      * @param map receives the hops of each message that has reached all members
      */
     public DevMessages(List<Node> members, PrintWriter out, Consumer<List<MessageHop>> map) {
@@ -127,7 +130,11 @@ public final class DevMessages implements AutoCloseable {
         map.accept(List.copyOf(hops));
         Set<List<String>> tree =
                 hops.stream().map(hop -> List.of(hop.from(), hop.to())).collect(Collectors.toSet());
-        if (hops.size() <= MAX_PRINTED_HOPS && tree.equals(previousTree) && !tree.equals(printedTree)) {
+        if (hops.size() <= MAX_PRINTED_HOPS
+                && tree.equals(previousTree)
+                && !tree.equals(printedTree)
+                && publishedNanos - nextPrintNanos >= 0) {
+            nextPrintNanos = publishedNanos + PRINT_PAUSE.toNanos();
             printedTree = tree;
             StringBuilder text = new StringBuilder("a message from " + sourceName() + " spreads:");
             appendChildren(text, source.id().toString(), "  ");

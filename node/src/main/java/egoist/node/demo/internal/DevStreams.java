@@ -1,6 +1,7 @@
 package egoist.node.demo.internal;
 
 import com.sun.net.httpserver.HttpServer;
+import egoist.cli.internal.Terminal;
 import egoist.node.Node;
 import egoist.node.http.internal.SlowClientLimits;
 import egoist.node.stream.rule.StreamRules;
@@ -59,7 +60,7 @@ public final class DevStreams implements AutoCloseable {
         members.subList(1, members.size()).forEach(this::attach);
         members.get(0).listen(event -> {
             if (event.kind() == NodeEvent.Kind.WAY) {
-                out.println("n1 to n2: " + event.detail());
+                Terminal.say(out, "n1 to n2: " + event.detail());
                 out.flush();
             }
         });
@@ -93,14 +94,14 @@ public final class DevStreams implements AutoCloseable {
         throw new IOException(problems.get(0));
     }
 
-    private String address() {
+    /** Returns the local URL of the forwarded page. */
+    public String address() {
         return "http://127.0.0.1:" + port + "/";
     }
 
-    /** Describes the page and its two addresses. */
-    public String text() {
-        return address() + " is served by n2 and forwarded by n1: directly at first, then through n3 once that"
-                + " proves faster; http://127.0.0.1:" + pinnedPort + "/ always follows the links";
+    /** Returns the local URL at which the page is fetched over the links. */
+    public String pinnedAddress() {
+        return "http://127.0.0.1:" + pinnedPort + "/";
     }
 
     private void read() {

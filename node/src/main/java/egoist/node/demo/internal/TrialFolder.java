@@ -44,7 +44,8 @@ public record TrialFolder(Path path) {
         return markedIn(folder).stream().filter(one -> one.api().isPresent()).toList();
     }
 
-    private static List<TrialFolder> markedIn(Path folder) {
+    /** Returns the overlays that have a marker in a folder, including killed ones. */
+    public static List<TrialFolder> markedIn(Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> String.valueOf(file.getFileName()).matches("\\." + PREFIX + "[0-9]+"))
                     .sorted()

@@ -1,6 +1,5 @@
 package egoist.node.demo.internal;
 
-import egoist.cli.internal.Terminal;
 import egoist.node.Node;
 import egoist.node.Underlay;
 import egoist.node.view.Member;
@@ -38,10 +37,8 @@ public final class WarmUp {
         if (steady == STEADY_POLLS) {
             out.println("all round trips are measured, so 'what-if' can study the overlay now");
         } else if (++polls == WARNING_POLLS && steady == 0) {
-            Terminal.say(
-                    out,
-                    "note: the nodes have not measured their emulated delays yet. A busy machine adds to them, and"
-                            + " distorts the gains; fewer nodes need less time");
+            out.println("note: the measured delays are still above the emulated ones, as on a busy");
+            out.println("  machine. 'what-if' works, but its gains may be off. Fewer nodes help.");
         }
         out.flush();
         return steady == STEADY_POLLS;
