@@ -54,6 +54,7 @@ class TrialFolderTest {
         Path thesis = Files.createDirectory(temporary.resolve("thesis"));
         List<Path> files = List.of(
                 thesis,
+                Files.writeString(here.resolve(".thesis"), ""),
                 Files.writeString(here.resolve(".egoist-dev7"), thesis.toString()),
                 Files.write(here.resolve(".egoist-dev8"), new byte[] {0, -1}),
                 Files.writeString(here.resolve(".egoist-dev9"), ""),
