@@ -177,6 +177,12 @@ final class CompareCommand implements Callable<Integer> {
             return SimExitCodes.FAILED;
         }
         checkTested(answer);
+        if (second != null
+                && !asked.given()
+                && Answer.storedQuestion(second).isEmpty()
+                && Answer.hint(first).isPresent()) {
+            say("note: only " + answer.outcome() + " was compared; name another measure with --by");
+        }
         return ExitCodes.OK;
     }
 

@@ -57,7 +57,7 @@ final class EdgeListFormat implements Form {
     }
 
     /** The file does not say whether its graph is directed. {@link Topology} decides that from the links. */
-    private static void parse(DataFile file, GraphVisitor visitor) {
+    static void parse(DataFile file, GraphVisitor visitor) {
         Set<String> nodes = new HashSet<>();
         try (FieldLines lines = new FieldLines(file)) {
             while (lines.next()) {

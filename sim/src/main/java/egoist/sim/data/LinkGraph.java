@@ -29,7 +29,7 @@ final class LinkGraph implements GraphVisitor {
         this.directedByDefault = directedByDefault;
     }
 
-    /** Reads GraphML, GML or node-link JSON; returns null for any other format. */
+    /** Reads GraphML, GML, node-link JSON or NetworkX's edge list; returns null for any other format. */
     static @Nullable LinkFile read(DataFile file, Selection selection) {
         String format = selection.format() == null ? detect(file) : selection.format();
         LinkGraph graph = new LinkGraph(file, "graphml".equals(format));
@@ -37,6 +37,8 @@ final class LinkGraph implements GraphVisitor {
             GraphMlParser.parse(file, graph);
         } else if ("gml".equals(format)) {
             GmlParser.parse(file, graph);
+        } else if ("edgelist".equals(format) && !selection.namesColumns()) {
+            EdgeListFormat.parse(file, graph);
         } else if ("json".equals(format) && isNodeLink(file, selection)) {
             JsonInput input = new JsonInput(file);
             NodeLinkJson.parse(input, JsonInput.members(input.outline()), graph);
@@ -50,6 +52,10 @@ final class LinkGraph implements GraphVisitor {
     private static String detect(DataFile file) {
         if (GraphMlParser.isGraphMl(file)) {
             return "graphml";
+        }
+        // The commas between several attributes would be taken for the separators of a table.
+        if (file.beginning().contains(", '") && new EdgeListFormat().recognises(file)) {
+            return "edgelist";
         }
         return new GmlFormat().recognises(file)
                 ? "gml"

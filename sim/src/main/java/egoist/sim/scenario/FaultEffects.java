@@ -112,14 +112,16 @@ final class FaultEffects {
             if (TimedFaults.isTimed(fault, end)) {
                 String listed = scenario.setting(key + ".peers");
                 String start = key + ": at " + scenario.setting(key + ".from") + ", ";
-                String effect = " peers " + verb(key + ".")
-                        + (fault.untilMicros() < end ? " until " + scenario.setting(key + ".until") : "")
-                        + (fault.readsLinks() ? " (the busiest)" : "")
+                String effect = verb(key + ".")
+                        + (fault.untilMicros() < end ? " until " + scenario.setting(key + ".until") : "");
+                String which = (fault.readsLinks() ? " (the busiest)" : "")
                         + (listed.matches("\\d+") ? " (number " + listed + ")" : "");
                 notes.add(
                         isCounted(i)
-                                ? NoteKind.FAULT_EFFECT.note(start, hit[i], " of " + world.peers + effect)
-                                : NoteKind.FAULT_EFFECT.note(start + "its online" + effect));
+                                ? NoteKind.FAULT_EFFECT.note(
+                                        start, hit[i], " of " + world.peers + " peers " + effect + which)
+                                : NoteKind.FAULT_EFFECT.note(
+                                        start + "the online peers among '" + listed + "' " + effect));
             }
         }
         return notes;

@@ -26,7 +26,8 @@ final class MessageDefaults {
     private static final String WITHOUT_REPAIR = "messages((\\.classes\\.[^.]+)?\\.(forwarding\\.rule|kbytes))?";
 
     private static final Map<String, String> REASONS = Map.of(
-            REPAIR, "'messages.repair' is false in all runs, because the code of real nodes cannot run some of them",
+            REPAIR,
+                    "'messages.repair' is false in all runs, because repair does not work with the rule, size or upkeep of some",
             RULE, "'messages.forwarding' is gossip by default, because tree needs full views");
 
     private MessageDefaults() {}

@@ -64,6 +64,12 @@ class GateTest {
     }
 
     @Test
+    void aPassSaysThatOtherMeasuresWereNotCompared() throws IOException {
+        String run = run("a", "k-random", "seeds: 2, duration: 2m, messages: {rate: 1, repair: false}");
+        assertTrue(Run.egoist("compare", run, run).expect(0).err().contains("only cost was compared"));
+    }
+
+    @Test
     void resultsThatDifferPassOnlyAfterATest() throws IOException {
         String good = run("good", "best-response", "seeds: 1");
         String bad = run("bad", "k-random", "seeds: 1");
