@@ -4,6 +4,7 @@ import egoist.node.Endpoint;
 import egoist.node.Underlay;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
+import egoist.node.internal.LargeBuffers;
 import egoist.node.transport.internal.Deadlines;
 import egoist.node.transport.internal.TokenBucket;
 import egoist.node.transport.internal.admission.Membership;
@@ -78,8 +79,6 @@ public final class Legs {
     private static final Duration PATH_TIMEOUT = Duration.ofSeconds(15);
     /** The maximum number of incoming connections whose caller has not yet proved its identity. */
     private static final int PENDING = 256;
-    /** The maximum number of connections that may use a large read-ahead buffer. */
-    private static final int LARGE_BUFFERS = 16;
 
     private static final double EXCHANGES_PER_SECOND = 10;
 
@@ -99,7 +98,8 @@ public final class Legs {
     private final int tag;
     private final SecureRandom nonces = new SecureRandom();
     private final PathRequests paths;
-    private final Semaphore largeBuffers = new Semaphore(LARGE_BUFFERS);
+    private final Semaphore largeBuffers =
+            new Semaphore(LargeBuffers.permits(Runtime.getRuntime().maxMemory()));
     private final Semaphore pending = new Semaphore(PENDING);
     private final SeenNumbers seen;
     private final Set<Socket> incoming = ConcurrentHashMap.newKeySet();

@@ -88,7 +88,7 @@ final class RouteSelector implements CircuitPool.Listener {
     /** Returns the routes to try, and before them the given one unless it is null or has failed recently. */
     List<RouteAttempts.Try> routes(GlobalId id, @Nullable Way first) {
         List<RouteAttempts.Try> usual = routes(id);
-        if (first == null || !isPreferable(id, first)) {
+        if (first == null || !isPreferable(id, first) || (first.isDirect() && overlay.cannotConnect(id))) {
             return usual;
         }
         return Stream.concat(

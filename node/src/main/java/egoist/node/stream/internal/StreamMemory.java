@@ -1,5 +1,6 @@
 package egoist.node.stream.internal;
 
+import egoist.node.internal.LargeBuffers;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -35,7 +36,6 @@ public final class StreamMemory {
     /** A slice takes at most one part in this many of the free memory, so that later streams find some too. */
     private static final int LAST_SLICES = 8;
 
-    private static final int MAX_BULK_STREAMS = 16;
     /**
      * The number of calls of {@link #maintain} without a bulk stream after which spare buffers are dropped; about a
      * minute.
@@ -117,7 +117,7 @@ public final class StreamMemory {
      * permit is left, or if windows are too small for such buffers.
      */
     public boolean beginBulk() {
-        boolean granted = bulkStreams < MAX_BULK_STREAMS && allowance(0) >= 2L * LARGE_BUFFER;
+        boolean granted = bulkStreams < LargeBuffers.permits(heapBytes) && allowance(0) >= 2L * LARGE_BUFFER;
         bulkStreams += granted ? 1 : 0;
         return granted;
     }
