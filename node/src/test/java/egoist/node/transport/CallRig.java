@@ -107,7 +107,7 @@ public final class CallRig {
             SignedRecord signed = SignedRecord.newBuilder()
                     .setPayload(stated.writeTo(NodeRecord.newBuilder()
                                     .setAllCalls(allCalls)
-                                    .setRoutesFrames(allCalls))
+                                    .setVersion(allCalls ? "0.15.0" : "0.8.0"))
                             .build()
                             .toByteString())
                     .build();

@@ -166,10 +166,11 @@ public record KnownNode(
         return !roster && takesAllCalls();
     }
 
-    /** Returns whether the node is a member that forwards and accepts frames on a path of links. */
+    /** Returns whether the node is a member that forwards and accepts frames on a path of links, as all do from 0.15 on. */
     public boolean routesFrames() {
         try {
-            return NodeRecord.parseFrom(signed.getPayload()).getRoutesFrames();
+            String version = NodeRecord.parseFrom(signed.getPayload()).getVersion();
+            return !roster && !version.matches("|0\\.(\\d|1[0-4])\\b.*");
         } catch (InvalidProtocolBufferException e) {
             return false;
         }

@@ -215,7 +215,6 @@ public final class NodeRecords {
                 .setRetainingRun(retainingRun)
                 .setVersion(Version.text())
                 .setAllCalls(true)
-                .setRoutesFrames(!roster)
                 .addAllFurther(
                         endpoints.stream().skip(1).map(NodeRecords::address).toList())
                 .setCarries(stated.kind() == Reachability.Kind.HIDDEN ? withoutRelaying(carries) : carries)
