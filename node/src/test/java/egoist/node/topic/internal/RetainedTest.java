@@ -81,7 +81,8 @@ class RetainedTest {
         Feed meanwhile = node.subscribe("#");
         assertEquals("", read(meanwhile));
         n1.tick(node).sendTo(node);
-        assertEquals("a=1", read(present));
+        assertEquals(
+                "a=1, # LOST -1", read(present), "the source vanished unannounced, and may have gone on publishing");
         assertEquals("a=1*", read(meanwhile));
         new Sender(1, 2, MEMORY).retain("b", "2").sendTo(node);
         assertEquals("b=2*", retained());
