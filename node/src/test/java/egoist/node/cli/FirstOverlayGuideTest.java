@@ -187,9 +187,12 @@ class FirstOverlayGuideTest {
 
     /** Removes the notes, and what differs from run to run. */
     private static String stable(String output) {
-        return output.replaceAll(
-                "(?m)^(note:|Picked up) .*\n|[0-9.]+:[0-9]+|(port|process) [0-9]+|[0-9a-f]{32}|(?<=egoist_invite_1_).*",
-                "");
+        // The guide shows a machine with services, but the test may run in a container.
+        return output.replace(
+                        "so does the end of this container", "'egoist node service install' starts it at every boot")
+                .replaceAll(
+                        "(?m)^(note:|Picked up) .*\n|[0-9.]+:[0-9]+|(port|process) [0-9]+|[0-9a-f]{32}|(?<=egoist_invite_1_).*",
+                        "");
     }
 
     private boolean logsIn(String machine) {

@@ -69,7 +69,8 @@ class ManPagesTest {
                     assertTrue(page.contains("\\fB" + each.replace("-", "\\-") + "\\fR"), each + " in " + name);
                 }
             }
-            assertTrue(page.contains("\n.SH EXAMPLES\n.nf\negoist sim "), name + " has examples");
+            assertTrue(
+                    page.matches("(?s).*\n\\.SH EXAMPLES\n\\.nf\n(# [^\n]*\n)?egoist sim .*"), name + " has examples");
             assertTrue(page.contains("\n.SH EXIT STATUS\n"), name + " has exit codes");
         }
         assertTrue(names.contains("egoist-sim-config-show.1"), "commands of commands have pages too: " + names);
