@@ -116,7 +116,7 @@ class OwnRulesTest {
         assertEquals(1, value(measures, "propagation-reached"));
         assertEquals(1.5 * 9 / 10, value(measures, "propagation-copies"), 1e-6);
         assertSays(run(GAME, "{rule: mine.py, pieces: 0}"), "small.yaml:5", "piece_settings: the number of pieces");
-        assertSays(run(PROTOCOL, "mine.py"), "cannot run in mode protocol");
+        assertSays(run(PROTOCOL, "mine.py, repair: true"), "cannot run in mode protocol");
         own.write("mine.py", "piece_settings = 4\n" + FLOOD);
         assertSays(run(GAME, "mine.py"), "small.yaml:5", "must be a dictionary");
     }
