@@ -91,9 +91,7 @@ final class SendWindow {
 
     /** What a stream has borrowed is taken back only if hundreds of later streams need it for their own buffers. */
     private boolean isExcessive(boolean deaf) {
-        return waits(deaf)
-                ? memory.isOverdrawn() && replay.heldBytes() > 2 * StreamMemory.OWN_WINDOW
-                : replay.heldBytes() > allowance();
+        return waits(deaf) ? memory.reclaims(replay.heldBytes()) : replay.heldBytes() > allowance();
     }
 
     /** Small chunks can fill the window with few bytes, so a full window may need a step below an eighth. */

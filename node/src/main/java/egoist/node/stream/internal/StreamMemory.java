@@ -94,9 +94,14 @@ public final class StreamMemory {
         return Math.max(OWN_WINDOW, Math.min(MAX_WINDOW, slice + surplus));
     }
 
-    /** Returns whether windows hold memory that the buffers of newer circuits may need. */
-    boolean isOverdrawn() {
-        return replayBytes > replayLimit;
+    /**
+     * Returns whether a stream must give up its oldest bytes, because windows hold memory that the buffers of newer
+     * circuits may need. Loans go first. Near the limit on streams, even the streams' own windows exceed the heap, and only
+     * the few bytes of interactive streams stay.
+     */
+    boolean reclaims(long heldBytes) {
+        return (replayBytes > replayLimit && heldBytes > 2 * OWN_WINDOW)
+                || (replayBytes > replayLimit + MIN_REPLAY_BYTES && heldBytes > OWN_WINDOW / 8);
     }
 
     /**
