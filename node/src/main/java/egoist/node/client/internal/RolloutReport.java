@@ -111,7 +111,7 @@ public record RolloutReport(
         long lost = document.path("missingPaths").asLong(0) - before;
         List<String> parts = new ArrayList<>();
         if (lost > 0) {
-            parts.add(Messages.count((int) lost, "path"));
+            parts.add(Messages.count(lost, "path"));
         }
         if (!members(Group.CUT_OFF).isEmpty()) {
             parts.add(Messages.count(members(Group.CUT_OFF).size(), "member"));
