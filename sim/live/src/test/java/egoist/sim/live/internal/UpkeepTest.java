@@ -60,7 +60,7 @@ class UpkeepTest {
                 "ring: false, in-links: 1 | seeds=1 | it limits its links",
                 "ring: false | groups.g={count: 1, policy: k-random} | it has no 'receive'",
                 "ring: false | groups.g={count: 1, accepts-links: false} | no link is requested",
-                "ring: false | messages={rate: 1, forwarding: flood} | repair needs both ends",
+                "ring: false | messages={rate: 1, forwarding: flood, repair: true} | repair needs both ends",
                 "ring: false | protocol.view=full | needs partial views"
             })
     void whatNeedsUpkeepIsRefused(String policy, String setting, String reason) throws IOException {
