@@ -36,7 +36,7 @@ record Advice(AdviceRow today, Optional<AdviceRow> running, boolean adapts, List
         return deployable.stream().filter(row -> row.missing() <= fewest).toList();
     }
 
-    /** Returns the best improvement, or a recommended one if the step from there to the best would not be worthwhile. */
+    /** Returns the best improvement, or the recommended one if the step from there to the best would not be worthwhile. */
     Optional<AdviceRow> change() {
         List<AdviceRow> improvements = improvements();
         return improvements.stream()

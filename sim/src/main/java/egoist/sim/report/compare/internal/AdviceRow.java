@@ -38,9 +38,9 @@ record AdviceRow(Treatment treatment, List<ResultRows.Run> runs, String entry, S
         return 1 - pathCost() / other.pathCost();
     }
 
-    /** Returns whether the manual recommends its policy for nodes, because it loses few paths in a crash. */
+    /** Returns whether the manual recommends its policy for nodes, because it avoids hubs, and so loses few paths in a crash. */
     boolean isRecommended() {
-        return PolicyProfile.orOwn(treatment.policy()).has(PolicyProfile.Trait.RECOMMENDED);
+        return PolicyProfile.orOwn(treatment.policy()).has(PolicyProfile.Trait.AVOIDS_HUBS);
     }
 
     String name() {

@@ -96,7 +96,7 @@ public final class AdviceText {
             return best.obstacle();
         }
         if (change.isPresent() && advice.improvements().contains(best)) {
-            return "beats a recommended policy by only " + percent(best.gainOver(change.get()));
+            return "leads by only " + percent(best.gainOver(change.get()));
         }
         String gain = percent(best.gainOver(advice.baseline()));
         return Advice.isWorthwhile(best, advice.baseline())
