@@ -102,7 +102,7 @@ final class FrameReader {
      * Returns a buffer for a frame of the given length. A ping or its reply shows that the connection is carrying
      * little data, so a large buffer is then replaced by a small one.
      */
-    static byte[] fit(byte[] buffer, FrameType type, int length) {
+    private static byte[] fit(byte[] buffer, FrameType type, int length) {
         if (length > buffer.length) {
             return new byte[FULL_FRAME];
         }

@@ -26,8 +26,6 @@ final class SocketCircuit implements CircuitEnd.Io {
     private final Semaphore inputReady = new Semaphore(0);
     /** The protocol state of this circuit. It is set under the {@link CoreLock} before any thread writes. */
     private @Nullable CircuitEnd end;
-    /** The buffer for outgoing frames, used only by the thread that is currently writing. */
-    private byte[] frame = new byte[FrameReader.SMALL_BUFFER];
 
     SocketCircuit(CoreLock core, WriterPool writers, Leg leg, SSLSocket tls) {
         this.core = core;
@@ -110,7 +108,8 @@ final class SocketCircuit implements CircuitEnd.Io {
 
     private void encrypt(Output output) throws IOException {
         OutputStream out = tls.getOutputStream();
-        frame = FrameReader.fit(frame, output.type(), FrameType.HEADER + Math.min(output.length(), FrameType.MAX_BODY));
+        // Encrypting never blocks, so a paused circuit does not hold this buffer.
+        byte[] frame = new byte[FrameType.HEADER + Math.min(output.length(), FrameType.MAX_BODY)];
         int done = 0;
         do {
             int length = Math.min(FrameType.MAX_BODY, output.length() - done);

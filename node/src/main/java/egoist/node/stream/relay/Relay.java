@@ -33,6 +33,8 @@ public final class Relay {
     private static final int MIN_BUFFER = 16 * 1024;
     /** The maximum size of a copy buffer. Larger buffers save no CPU time. */
     private static final int MAX_BUFFER = 66 * 1024; // four full TLS records
+    /** With more circuits than this, no copy buffer grows, so that a raised limit does not exhaust the heap. */
+    private static final int MAX_BULK_CIRCUITS = 256;
     /** A read of fewer bytes than this shrinks the copy buffer. */
     private static final int SMALL = 512;
     /**
@@ -248,8 +250,8 @@ public final class Relay {
         }
     }
 
-    private static byte[] fit(byte[] buffer, int read) {
-        if (read == buffer.length && read < MAX_BUFFER) {
+    private byte[] fit(byte[] buffer, int read) {
+        if (read == buffer.length && read < MAX_BUFFER && joints.size() <= MAX_BULK_CIRCUITS) {
             return new byte[read == MIN_BUFFER ? 2 * read : MAX_BUFFER];
         }
         return read < SMALL && buffer.length > MIN_BUFFER ? new byte[MIN_BUFFER] : buffer;
