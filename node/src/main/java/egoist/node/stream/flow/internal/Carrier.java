@@ -25,7 +25,9 @@ public final class Carrier {
     /** The limit on waiting data. A late datagram is worth less than a new one, so the oldest are dropped. */
     private static final int MAX_QUEUED_BYTES = 128 * 1024;
     /** The memory that a queued message takes besides its bytes. */
-    private static final int QUEUE_OVERHEAD = 24;
+    private static final int QUEUE_OVERHEAD = 48;
+    /** The limit on waiting. An application does not expect the datagrams of an outage after its end. */
+    private static final long MAX_QUEUED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final int MAX_QUEUED_CONTROL = 64;
     private static final long HANDSHAKE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -38,7 +40,7 @@ public final class Carrier {
 
     // The following fields are guarded by the protocol's lock.
     private final Deque<byte[]> control = new ArrayDeque<>();
-    private final Deque<byte[]> data = new ArrayDeque<>();
+    private final Deque<Queued> data = new ArrayDeque<>();
     private int queuedBytes;
     private ByteBuffer sending = ByteBuffer.allocate(0);
     private Owner owner;
@@ -52,6 +54,8 @@ public final class Carrier {
 
     private volatile boolean keysWanted;
     private volatile boolean closed;
+
+    private record Queued(ByteBuffer bytes, long sinceNanos) {}
 
     /** The stream of a carrier. No method may block. */
     public interface Io {
@@ -122,7 +126,7 @@ public final class Carrier {
         byte[] bytes = new byte[out.position()];
         out.putShort(0, (short) (bytes.length - Short.BYTES)).get(0, bytes);
         if (message instanceof Message.Data || message instanceof Message.End) {
-            data.add(bytes);
+            data.add(new Queued(ByteBuffer.wrap(bytes), context.network.nanos()));
             queuedBytes += bytes.length + QUEUE_OVERHEAD;
             while (queuedBytes > MAX_QUEUED_BYTES) {
                 nextData();
@@ -136,13 +140,17 @@ public final class Carrier {
         }
     }
 
-    private byte[] nextData() {
-        byte[] bytes = data.remove();
-        queuedBytes -= bytes.length + QUEUE_OVERHEAD;
+    private ByteBuffer nextData() {
+        ByteBuffer bytes = data.remove().bytes();
+        queuedBytes -= bytes.capacity() + QUEUE_OVERHEAD;
         return bytes;
     }
 
     private boolean hasQueued() {
+        while (!data.isEmpty() && context.network.nanos() - data.element().sinceNanos() > MAX_QUEUED_NANOS) {
+            nextData();
+            context.drop("no-route");
+        }
         if (control.isEmpty() && data.isEmpty()) {
             owner.drained(this);
         }
@@ -162,7 +170,7 @@ public final class Carrier {
             int done = 0;
             while (done < length && (sending.hasRemaining() || hasQueued())) {
                 if (!sending.hasRemaining()) {
-                    sending = ByteBuffer.wrap(control.isEmpty() ? nextData() : control.remove());
+                    sending = control.isEmpty() ? nextData() : ByteBuffer.wrap(control.remove());
                 }
                 int count = Math.min(length - done, sending.remaining());
                 sending.get(into, offset + done, count);

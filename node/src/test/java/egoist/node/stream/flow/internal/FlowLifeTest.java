@@ -72,6 +72,19 @@ class FlowLifeTest extends ModelFlows {
     }
 
     @Test
+    void datagramsOfALongOutageDoNotArriveAfterIt() {
+        settle();
+        world.cut(laptop, nas);
+        for (int second = 0; second < 60; second++) {
+            forward.send(CLIENT + 1, new byte[] {(byte) second});
+            world.run(1000);
+        }
+        world.repair();
+        assertTrue(longestGap(8000) <= 6000);
+        forward.answers(CLIENT + 1).forEach(late -> assertTrue(late[0] >= 50, "sent after " + late[0] + " s"));
+    }
+
+    @Test
     void aSilentFlowEndsAfterTwoMinutesAndLeavesNothingBehind() {
         forward.send(CLIENT, TEXT);
         world.run(119_000);
