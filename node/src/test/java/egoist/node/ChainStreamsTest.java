@@ -215,6 +215,7 @@ class ChainStreamsTest {
                     waiting(4).contains("n1 | n1 has not resumed it"),
                     waiting(4).toString());
             assertEquals(0, socket.getInputStream().available());
+            awaitAdvice("links.exclude at one of the two ends rules out n3");
 
             nodes.get(1).follow(LinkRules.NONE);
             assertEquals(9, socket.getInputStream().read());
@@ -224,6 +225,18 @@ class ChainStreamsTest {
                 "the access log",
                 () -> List.copyOf(overlay.accesses).stream()
                         .anyMatch(one -> one.route().equals("via n2, n3")));
+    }
+
+    @Test
+    void aStoppedExitIsNotBlamedOnItsRelays() throws Exception {
+        startWithRelays();
+        try (Socket socket = StreamOverlay.connect(port)) {
+            StreamOverlay.echoMillis(socket);
+            overlay.crash(nodes.get(4));
+            start(4, NodeSettings.Hidden.FALSE);
+            follow(4, StreamOverlay.rules("7=" + echo.port() + " to n1", "", ""));
+            await("the reason", () -> nodes.get(1).carried().sums().failed().containsKey("exit-lost"));
+        }
     }
 
     private boolean reports(int number, String text) {

@@ -357,7 +357,7 @@ final class MemberNames {
                 + NameAdvice.forget(word) + " on this machine";
     }
 
-    private boolean isAlive(GlobalId id) {
+    boolean isAlive(GlobalId id) {
         String digits = id.toString();
         return members.get().stream()
                 .anyMatch(member ->

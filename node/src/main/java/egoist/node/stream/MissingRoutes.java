@@ -101,10 +101,12 @@ final class MissingRoutes {
                     && (stranded || (subjects.contains(pinned) && !core.call(() -> checks.hasRoute(pinned))))) {
                 RouteChecks.Repair repair = core.call(() -> checks.repair(pinned.exit()));
                 List<GlobalId> relays = repair.missing();
-                String advice =
-                        stranded && relays.isEmpty() && ground.legs().reach().needsRelay(pinned.exit())
-                                ? "set relay: all on an open member"
-                                : advice(repair);
+                String advice = stranded
+                                && relays.isEmpty()
+                                && repair.excluded().isEmpty()
+                                && ground.legs().reach().needsRelay(pinned.exit())
+                        ? "set relay: all on an open member"
+                        : advice(repair);
                 List<String> ids = relays.stream().map(GlobalId::toString).toList();
                 all.add(new MissingRoute(member.id(), member.name(), !stranded, ids, advice));
             }
@@ -115,10 +117,13 @@ final class MissingRoutes {
     /** Returns a clause that names the members which would have to relay for a stream, or an empty string. */
     String clause(GlobalId exit) {
         RouteChecks.Repair repair = core.call(() -> checks.repair(exit));
-        return repair.missing().isEmpty() ? "" : "; " + advice(repair);
+        return repair.missing().isEmpty() && repair.excluded().isEmpty() ? "" : "; " + advice(repair);
     }
 
     private String advice(RouteChecks.Repair repair) {
+        if (!repair.excluded().isEmpty()) {
+            return "links.exclude at one of the two ends rules out " + ground.labels(repair.excluded());
+        }
         if (repair.missing().isEmpty()) {
             return repair.relays().isEmpty()
                     ? "no links lead there now, unless through links.exclude or more than " + PathRequest.MAX_RELAYS

@@ -148,7 +148,11 @@ final class NodeOverlay implements Overlay {
                     needsRelay(exit) ? "; both nodes are hidden" : "; the direct way takes " + millis(directNanos);
             String text = "new streams take " + name(route) + ", " + millis(roundTripNanos) + " there and back"
                     + (route.isDirect() ? "" : direct)
-                    + (choice.reason() == Choice.Reason.LOSS ? "; the previous route loses packets" : "");
+                    + switch (choice.reason()) {
+                        case LOSS -> "; the previous route loses packets";
+                        case FAILOVER -> "; the previous route has failed or is no longer allowed";
+                        default -> "";
+                    };
             report(exit, route, text);
         });
     }

@@ -362,7 +362,8 @@ final class OutboundStreams {
                     whyNoRoute(client.stream()));
         }
         if (outcome == Outcome.LOST || outcome == Outcome.DENIED) {
-            String reason = line.route().isDirect() ? "exit-lost" : "relay-lost";
+            boolean exitRuns = !client.stream().isEndedByExit() && names.isAlive(exit) && !ground.denies(exit);
+            String reason = exitRuns && !line.route().isDirect() ? "relay-lost" : "exit-lost";
             String text = "the connection to " + label + " broke and could not be resumed, " + reason
                     + names.replacement(to.member())
                             .map(advice -> "; " + advice)

@@ -60,6 +60,7 @@ public final class EntryStream extends StreamEnd {
     private long confirmedNanos;
 
     private boolean droppedBacklog;
+    private volatile boolean endedByExit;
     private @Nullable Refusal refusal;
     private volatile String dialFailure = NO_ANSWER;
 
@@ -334,6 +335,7 @@ public final class EntryStream extends StreamEnd {
 
     @Override
     boolean negotiate(Attachment from, FrameType type, ByteBuffer body) {
+        endedByExit = type == FrameType.RESET || type == FrameType.DONE;
         if (!from.chosen) {
             answered(from, type, body);
             return true;
@@ -517,6 +519,11 @@ public final class EntryStream extends StreamEnd {
     /** Returns the refusal that the service's node sent, if the stream's outcome is {@link Outcome#REFUSED}. */
     public @Nullable Refusal refusal() {
         return refusal;
+    }
+
+    /** Returns whether the exit's latest frame has ended the stream, in which case the route is not at fault. */
+    public boolean isEndedByExit() {
+        return endedByExit;
     }
 
     /** Returns whether a relay has refused the stream because it relays as many circuits as it may. */

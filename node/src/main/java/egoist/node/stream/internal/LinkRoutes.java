@@ -122,12 +122,17 @@ final class LinkRoutes {
 
     /** Returns the path that needs the fewest changes to members; without relays if no change would give a path. */
     RouteChecks.Repair repair(GlobalId exit) {
-        List<GlobalId> path = search(exit, List.of(), REFUSES).orElse(List.of());
+        List<GlobalId> path = search(exit, List.of(), REFUSES)
+                .or(() -> overlay.links()
+                        .relaysTo(exit, (from, to, relays) -> relays > 0 && isBarred(exit, from) ? REFUSES : 0))
+                .filter(relays -> relays.stream().noneMatch(overlay::denies))
+                .orElse(List.of());
         return new RouteChecks.Repair(
                 path,
                 path.stream()
-                        .filter(relay -> penalty(exit, relay, path.size() == 1, REFUSES) != 0)
-                        .toList());
+                        .filter(relay -> penalty(exit, relay, path.size() == 1, REFUSES) > 0)
+                        .toList(),
+                path.stream().filter(relay -> isBarred(exit, relay)).toList());
     }
 
     /** Records that a circuit was established. */

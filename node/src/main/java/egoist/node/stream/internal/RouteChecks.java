@@ -42,8 +42,9 @@ public final class RouteChecks {
      * The path that is nearest to working.
      *
      * @param missing those of its relays that do not relay for this node
+     * @param excluded those of its relays that this node or the exit excludes
      */
-    public record Repair(List<GlobalId> relays, List<GlobalId> missing) {}
+    public record Repair(List<GlobalId> relays, List<GlobalId> missing, List<GlobalId> excluded) {}
 
     private static final class Check {
         /** The current round, or null before its first attempt. */
