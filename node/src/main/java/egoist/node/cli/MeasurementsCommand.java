@@ -7,6 +7,7 @@ import egoist.cli.internal.Terminal;
 import egoist.node.FileTrouble;
 import egoist.node.client.internal.RoundTrips;
 import egoist.node.files.internal.FileChanges;
+import egoist.node.internal.PolicyEntry;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -73,6 +74,11 @@ public final class MeasurementsCommand implements Callable<Integer> {
             warn(
                     "the two ends of " + trips.disputed() + " of " + trips.measured()
                             + " pairs report different round trips; if nodes have just started or were busy, ask again in a few minutes");
+        }
+        List<String> silent = RoundTrips.silent(members);
+        if (!silent.isEmpty()) {
+            warn("no round trips came from " + PolicyEntry.printable(String.join(", ", silent))
+                    + ". An answer crosses several gateways only if all nodes on its path run 0.15 or later");
         }
         PrintWriter printed = spec.commandLine().getOut();
         Path file = out;

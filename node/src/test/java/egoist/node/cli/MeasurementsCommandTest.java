@@ -57,6 +57,7 @@ class MeasurementsCommandTest {
             CommandRun written = CommandRun.of("measurements", "--api", api, "--out", file.toString());
             assertEquals(ExitCodes.OK, written.code(), written.err());
             assertTrue(written.out().startsWith("4 nodes, 4 of 6 round trips; wrote "), written.out());
+            assertTrue(written.err().startsWith("warning: no round trips came from n2."), written.err());
             String matrix = """
                     0.000,42.000,1.000,14.000
                     42.500,0.000,2000.002,nan

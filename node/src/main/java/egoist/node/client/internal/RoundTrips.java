@@ -41,6 +41,15 @@ public record RoundTrips(List<String> names, long[][] micros) {
         return new RoundTrips(names, micros);
     }
 
+    /** Returns the names of those {@code members} that have reported no cost, although there are others. */
+    public static List<String> silent(JsonNode members) {
+        return members.valueStream()
+                .filter(member ->
+                        members.size() > 1 && member.path("costs").valueStream().noneMatch(cost -> cost.asLong(0) > 0))
+                .map(Texts::label)
+                .toList();
+    }
+
     public int size() {
         return micros.length;
     }
