@@ -54,7 +54,9 @@ public record RolloutReport(
     private Group groupOf(JsonNode member) {
         long number = member.path("number").asLong(0);
         String stage = number == deployment.number() ? member.path("stage").asString("") : "";
-        if (isSilent(member) && (wasRunning(member) || stage.equals("waiting"))) {
+        // A member that knows the new deployment has run since, even if the last one had cut it off.
+        boolean hasRun = wasRunning(member) || (start != null && !stage.isEmpty());
+        if (isSilent(member) && (hasRun || stage.equals("waiting"))) {
             return Group.CUT_OFF;
         }
         if (!member.path("supported").asBoolean()) {
@@ -181,7 +183,11 @@ public record RolloutReport(
             return text + ", but " + missing + " of the paths between running members are missing";
         }
         // Fewer members have shorter paths, which is no gain.
-        return before > 0 && now > 0 && members(Group.CUT_OFF).isEmpty()
+        if (!members(Group.CUT_OFF).isEmpty()
+                || members(Group.SWITCHED).stream().anyMatch(RolloutReport::isSilent)) {
+            return text + ", without the members that are out of reach";
+        }
+        return before > 0 && now > 0
                 ? text + String.format(Locale.ROOT, " (%+.1f %%)", 100.0 * (now - before) / before)
                 : text;
     }

@@ -40,6 +40,7 @@ class RolloutReportTest {
         "alive, silent, 2, switched, true, out of reach since it was signed: far",
         "alive, left, 2, waiting, false, absent: far",
         "silent, silent, 1, switched, false, absent: far",
+        "silent, silent, 2, switched, true, out of reach since it was signed: far",
         ", silent, 1, switched, false, absent: far",
         ", silent, 2, waiting, true, out of reach since it was signed: far",
         ", silent, 2, switched, false, switched: far (now out of reach)"
@@ -51,6 +52,7 @@ class RolloutReportTest {
         StringWriter text = new StringWriter();
         report.print(new PrintWriter(text, true));
         assertTrue(text.toString().startsWith(line), text::toString);
+        assertEquals(line.contains("out of reach"), text.toString().contains("without the members"), text::toString);
         assertEquals(damage, report.damage().isPresent());
     }
 
