@@ -4,7 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.Loopback;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +25,29 @@ class KeyFileAdviceTest {
                 .out();
         assertTrue(said.contains("append " + directory.resolve("next/ca.crt")), said);
         assertFalse(said.contains("copy to every node"), said);
+    }
+
+    @Test
+    void theDoctorNamesTheDamagedOrdersOfAStoppedNode() throws IOException {
+        String file = "--config=" + directory.resolve("node.yaml");
+        Path data = directory.resolve("data");
+        CommandRun founded = CommandRun.of(
+                "invite",
+                file,
+                "--name=server",
+                "--for=laptop",
+                "--no-start",
+                "--listen=127.0.0.1:" + Loopback.freePort(),
+                "--api.listen=127.0.0.1:" + Loopback.freePort(),
+                "--data-dir=" + data);
+        assertEquals(0, founded.code(), founded.err());
+        Files.createDirectories(data);
+        List<String> names = List.of("revoked-7-00000000.crl", "deployment-7.signed");
+        for (String name : names) {
+            Files.writeString(data.resolve(name), "damaged");
+        }
+        String found = CommandRun.of("doctor", file).out();
+        names.forEach(name -> assertTrue(found.contains(name + " is damaged or unreadable"), found));
     }
 
     @Test

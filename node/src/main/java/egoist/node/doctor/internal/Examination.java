@@ -11,7 +11,9 @@ import egoist.node.client.internal.RunningNode;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.Secrets;
 import egoist.node.identity.Credentials;
+import egoist.node.identity.internal.DeploymentStore;
 import egoist.node.identity.internal.Expiry;
+import egoist.node.identity.internal.RevocationStore;
 import egoist.node.mqtt.internal.MqttSettings;
 import egoist.node.state.internal.StoredTime;
 import java.io.IOException;
@@ -279,6 +281,7 @@ public final class Examination {
             Credentials certified = Secrets.certificates(config);
             if (certified != null) {
                 certificate(certified);
+                signedFiles(certified);
             } else if (config.security().keyStore() != null) {
                 found(Verdict.OK, "certificate", "the key store holds " + Secrets.identity(config));
             } else {
@@ -290,6 +293,17 @@ public final class Examination {
                     config.security().keyStore() == null ? "secrets" : "certificate",
                     FileTrouble.text(e));
         }
+    }
+
+    /** A running node reports such files itself. A stopped one needs no repair, because members send them again. */
+    private void signedFiles(Credentials certified) throws IOException {
+        Path directory = config.dataDirectory();
+        List<IOException> problems = new ArrayList<>();
+        if (running == null && Files.isReadable(directory)) {
+            DeploymentStore.read(List.of(directory), config.overlay(), certified.authorities(), problems);
+            RevocationStore.read(directory, certified.authorities(), problems);
+        }
+        problems.forEach(problem -> found(Verdict.NOTE, "data", FileTrouble.text(problem)));
     }
 
     /** Adds the problems that the node reports. They overrule a check of the same name that found nothing. */
