@@ -199,9 +199,10 @@ public final class CaRenewCommand implements Callable<Integer> {
                 .orElse("valid until " + end);
         spec.commandLine()
                 .getOut()
-                .println("renewed " + (CertificateAuthority.isRenewable(renewed) ? "node " : "guest ") + name + ", id "
-                        + Identity.idIn(renewed) + ", " + term + "; copy " + copy
-                        + ": the node needs no restart. An expired node of version 0.6 or later fetches it by itself from the"
-                        + " node that has the authority");
+                .println(
+                        "renewed " + (CertificateAuthority.isRenewable(renewed) ? "node " : "guest ") + name + ", id "
+                                + Identity.idIn(renewed) + ", " + term + "; copy " + copy
+                                + ": the node needs no restart. An expired node of version 0.6 or later fetches it by itself from the"
+                                + " node that has the authority; over several gateways, only if all on the path run 0.15 or later");
     }
 }

@@ -162,7 +162,7 @@ final class DeployCommand implements Callable<Integer> {
         if (running != null) {
             return run(local, choice, limit, local.config().dataDirectory(), running::deployment);
         }
-        say("no member of this version answers on this machine, so this command contacts the others itself");
+        say("no node here can spread the change, so this command contacts the others itself");
         RevocationList revoked;
         try (AuthorityFolder folder = local.open()) {
             revoked = folder.list();

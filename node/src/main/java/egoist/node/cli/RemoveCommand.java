@@ -193,7 +193,7 @@ final class RemoveCommand implements Callable<Integer> {
             }
             return ExitCodes.OK;
         }
-        out().println("no member of this version answers on this machine, so this command contacts the others itself");
+        out().println("no node here can spread the change, so this command contacts the others itself");
         out().flush();
         Confirmations result = Courier.deliver(local, list, limit);
         result.print(out(), "", revoked);

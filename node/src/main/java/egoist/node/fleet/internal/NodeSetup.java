@@ -282,6 +282,7 @@ public final class NodeSetup implements AutoCloseable {
             if (finding.verdict() == Examination.Verdict.FAILED) {
                 String hint = finding.what().equals(Examination.TCP_PORT)
                         ? ". If a node runs here already, name its configuration with -c, or choose another --listen"
+                                + " and --api.listen"
                         : "";
                 throw new UserError(ExitCodes.ERROR, finding.what() + ": " + finding.text() + hint);
             }

@@ -59,9 +59,11 @@ public record Expiry(X509Certificate certificate, Instant time) {
         String why = expired
                 ? ""
                 : CertificateAuthority.isRenewable(certificate)
-                        ? " and has not been renewed when it was due, which needs a running node with the authority, and version 0.5 or later on both nodes"
+                        ? " and has not been renewed when it was due, which needs a running node with the authority,"
+                                + " and version 0.5 or later on both nodes, or 0.15 on the whole path if it has several gateways"
                         : " and is not renewed automatically, because it has a fixed term";
         return Optional.of("the certificate of " + name + ends + why
-                + "; to extend it, run 'egoist node ca renew --name " + name + "' where the authority is");
+                + "; to extend it, run 'egoist node ca renew --name " + name + "' where the authority is,"
+                + " and copy the result as it says");
     }
 }

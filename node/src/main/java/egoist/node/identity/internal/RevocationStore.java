@@ -171,8 +171,9 @@ public final class RevocationStore {
 
         @Override
         public String advice(Path file) {
-            return "This node carries no streams or flows until another member has sent it the revocation list again,"
-                    + " or you copy ca.crl from the authority's folder into " + file.getParent()
+            return "This node carries no streams or flows, and may link with removed members, until another member has"
+                    + " sent it the revocation list again, or you copy ca.crl from the authority's folder into "
+                    + file.getParent()
                     + ". If that authority has been replaced, delete the file";
         }
     }
