@@ -1,6 +1,7 @@
 package egoist.node.stream;
 
 import egoist.node.stream.internal.FrameType;
+import egoist.node.stream.internal.StreamMemory;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -104,7 +105,7 @@ final class FrameReader {
      */
     private static byte[] fit(byte[] buffer, FrameType type, int length) {
         if (length > buffer.length) {
-            return new byte[FULL_FRAME];
+            return new byte[length <= StreamMemory.SHORT_BUFFER ? StreamMemory.SHORT_BUFFER : FULL_FRAME];
         }
         boolean quiet = (type == FrameType.PING || type == FrameType.PONG) && length <= SMALL_BUFFER;
         return quiet && buffer.length > SMALL_BUFFER ? new byte[SMALL_BUFFER] : buffer;

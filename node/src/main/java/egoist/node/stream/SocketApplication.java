@@ -2,7 +2,6 @@ package egoist.node.stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.stream.internal.Application;
-import egoist.node.stream.internal.FrameType;
 import egoist.node.stream.internal.Outcome;
 import egoist.node.stream.internal.StreamEnd;
 import egoist.node.stream.internal.StreamMemory;
@@ -157,7 +156,7 @@ abstract class SocketApplication implements Application {
 
     private void read(StreamEnd stream) throws IOException, InterruptedException {
         if (buffer == null) {
-            buffer = bulk ? core.call(memory::largeBuffer) : new byte[FrameType.MAX_BODY];
+            buffer = bulk ? core.call(memory::largeBuffer) : new byte[memory.readBytes()];
         }
         byte[] bytes = buffer;
         int length;

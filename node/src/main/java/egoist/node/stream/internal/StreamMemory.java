@@ -13,6 +13,9 @@ public final class StreamMemory {
     /** Size of a bulk stream's read buffer: seven frames, whose TLS records the JDK writes in one system call (at most 128 KiB). */
     public static final int LARGE_BUFFER = 7 * FrameType.MAX_BODY;
 
+    /** Size of the read buffer on a crowded node. */
+    public static final int SHORT_BUFFER = 4 * 1024;
+
     /** The window that a stream has even if no memory is left to borrow: two frames. */
     static final long OWN_WINDOW = 32 * 1024;
 
@@ -48,6 +51,7 @@ public final class StreamMemory {
     private long replayBytes;
     private int bulkStreams;
     private int ticksWithoutBulk;
+    private volatile boolean crowded;
 
     public StreamMemory(long heapBytes) {
         this.heapBytes = heapBytes;
@@ -68,6 +72,7 @@ public final class StreamMemory {
 
     /** Adapts the memory budget for retransmission data to the number of connections, and drops unused buffers. */
     public void maintain(int circuits) {
+        crowded = circuits > capacity() / 2;
         replayLimit = Math.max(0, Math.min(heapBytes / 2, availableBytes() - circuits * CIRCUIT_BYTES));
         ticksWithoutBulk = bulkStreams > 0 ? 0 : Math.min(SPARE_TICKS, ticksWithoutBulk + 1);
         while (!spare.isEmpty() && (ticksWithoutBulk == SPARE_TICKS || !spareFits(0))) {
@@ -118,11 +123,20 @@ public final class StreamMemory {
     }
 
     /**
+     * Returns how much a stream without a permit for large buffers reads at once. The JDK's TLS keeps four times a circuit's
+     * longest frame for good, so a crowded node sends short ones. Needs no lock.
+     */
+    public int readBytes() {
+        return crowded ? SHORT_BUFFER : FrameType.MAX_BODY;
+    }
+
+    /**
      * Takes one of the limited permits that let a stream use large buffers for a bulk transfer. Returns false if no
-     * permit is left, or if windows are too small for such buffers.
+     * permit is left, or if the node is crowded or windows are too small for such buffers.
      */
     public boolean beginBulk() {
-        boolean granted = bulkStreams < LargeBuffers.permits(heapBytes) && allowance(0) >= 2L * LARGE_BUFFER;
+        boolean granted =
+                !crowded && bulkStreams < LargeBuffers.permits(heapBytes) && allowance(0) >= 2L * LARGE_BUFFER;
         bulkStreams += granted ? 1 : 0;
         return granted;
     }
