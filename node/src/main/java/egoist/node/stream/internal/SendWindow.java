@@ -27,6 +27,10 @@ final class SendWindow {
     private long recent;
 
     private long acknowledged;
+
+    /** The position before which bytes were dropped for want of memory. */
+    private long dropped;
+
     private int announcedStep = MAX_STEP;
     private boolean strict;
 
@@ -36,7 +40,7 @@ final class SendWindow {
     }
 
     /**
-     * Sets whether the stream waits even if its window is small. Otherwise it gives up its oldest bytes then, and with
+     * Sets whether the window shrinks to the memory that is left. Otherwise the stream gives up its oldest bytes, and with
      * them the ability to survive the loss of its circuit.
      */
     void setStrict(boolean strict) {
@@ -74,11 +78,12 @@ final class SendWindow {
      * @param deaf whether acknowledgements are held up behind the data of the other direction
      */
     boolean isFull(boolean deaf) {
-        return replay.heldBytes() >= size() && waits(deaf);
+        return used() >= size() && (strict || !deaf);
     }
 
-    private boolean waits(boolean deaf) {
-        return strict || (!deaf && allowance() >= AMPLE);
+    /** Dropped bytes still count, or paused streams would fill the kernel's buffers, which all connections share. */
+    private long used() {
+        return replay.heldBytes() + Math.max(0, dropped - acknowledged);
     }
 
     /** Drops the bytes before a position that are acknowledged, or for which there is no memory. */
@@ -86,25 +91,27 @@ final class SendWindow {
         replay.dropBefore(Math.min(acknowledged, written));
         while (isExcessive(deaf) && replay.startsBefore(written)) {
             replay.dropOldest();
+            dropped = replay.start();
         }
     }
 
     /** What a stream has borrowed is taken back only if hundreds of later streams need it for their own buffers. */
     private boolean isExcessive(boolean deaf) {
-        return waits(deaf) ? memory.reclaims(replay.heldBytes()) : replay.heldBytes() > allowance();
+        boolean keepsWindow = strict || (!deaf && allowance() >= AMPLE);
+        return keepsWindow ? memory.reclaims(replay.heldBytes()) : replay.heldBytes() > allowance();
     }
 
     /** Small chunks can fill the window with few bytes, so a full window may need a step below an eighth. */
     private int step() {
         long size = size();
         long step = Math.min(MAX_STEP, size / STEPS);
-        return (int) Math.max(1, replay.heldBytes() < size ? step : Math.min(step, (replay.end() - acknowledged) / 2));
+        return (int) Math.max(1, used() < size ? step : Math.min(step, (replay.end() - acknowledged) / 2));
     }
 
     /** Returns whether the window is in use, and the receiver's step is far from the right one. */
     boolean isStepOutdated() {
         int step = step();
-        return replay.heldBytes() >= size() / STEPS && (announcedStep > 2 * step || 2 * announcedStep < step);
+        return used() >= size() / STEPS && (announcedStep > 2 * step || 2 * announcedStep < step);
     }
 
     /** Returns the number of bytes after which the receiver should acknowledge, and notes that it has been told. */

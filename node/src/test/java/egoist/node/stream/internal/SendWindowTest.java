@@ -11,6 +11,23 @@ class SendWindowTest {
     private static final long HEAP_BYTES = 191L << 20;
     private static final int STREAMS = 1024;
 
+    @Test
+    void pausedDirectStreamsLeaveOnlyAWindowEachInTheKernel() {
+        StreamMemory memory = new StreamMemory(HEAP_BYTES);
+        byte[] frame = new byte[FrameType.MAX_BODY];
+        long sent = 0;
+        for (int streams = 1; streams <= 60; streams++) {
+            ReplayBuffer replay = new ReplayBuffer(memory);
+            SendWindow window = new SendWindow(memory, replay);
+            while (!window.isFull(false) && replay.end() < 32 << 20) {
+                replay.append(frame, frame.length);
+                window.trim(replay.end(), false);
+            }
+            sent += replay.end();
+        }
+        assertTrue(sent < 60 * (5L << 20), sent + " bytes are on their way");
+    }
+
     /** The buffers of that many circuits leave 15 MiB of the packaged heap, which is less than their own windows. */
     @Test
     void pausedStreamsUpToTheLimitFitThePackagedHeap() {
@@ -33,6 +50,7 @@ class SendWindowTest {
             ticks.forEach(Runnable::run);
         }
         assertTrue(memory.replayBytes() < 20L << 20, memory.replayBytes() + " bytes are kept");
+        assertEquals(StreamMemory.SHORT_BUFFER, memory.readBytes());
         assertEquals(0, typed.start(), "a session keeps its keystrokes");
     }
 }
