@@ -29,6 +29,9 @@ public abstract class StreamEnd {
 
     private static final int MAX_ATTACHMENTS = 8;
 
+    /** More than any window. An application that goes on writing without reading would never reach the reset. */
+    private static final long MAX_DISCARDED_BYTES = 100L << 20;
+
     final Overlay overlay;
     final GlobalId peer;
     /**
@@ -506,6 +509,10 @@ public abstract class StreamEnd {
             finish(Outcome.LOST);
         } else if (!resumable && aborted != null && current != null && now - abortedNanos > LATE_RESET_NANOS) {
             current.circuit.close();
+        } else if (received - receivedBytes > MAX_DISCARDED_BYTES && current != null) {
+            CircuitEnd blocked = current.circuit;
+            finish(Outcome.RESET);
+            blocked.close();
         }
     }
 

@@ -177,6 +177,13 @@ final class ModelApp {
         }
     }
 
+    /** Ends as a killed process does. */
+    void vanish() {
+        writingDone = true;
+        seen = Ending.RESET;
+        socket.abort();
+    }
+
     boolean isDone() {
         return writingDone && seen != Ending.NONE;
     }

@@ -178,6 +178,18 @@ class PathStreamsTest {
         assertFalse(pair.atEntry.stream.isWaiting());
     }
 
+    /** The reset waits behind the client's upload, but the service's writes would fail on plain TCP. */
+    @Test
+    void aServiceThatOnlyWritesDoesNotSendForEverToAClientThatHasGone() {
+        network.circuitBuffer = 4_000_000;
+        Pair pair = network.forward(
+                Plan.sending(Long.MAX_VALUE), Plan.sending(Long.MAX_VALUE).pausingReads(0, 100_000));
+        awaitRoute(pair, UPPER, 5);
+        network.run(2);
+        pair.client.vanish();
+        network.await("the end", 120, () -> pair.atEntry.stream.finished);
+    }
+
     /** The first downloads borrow much, and must return it when the later ones need the memory. */
     @Test
     void allStreamsThatFitTheHeapMayBePaused() {
