@@ -51,14 +51,14 @@ found_overlay() {
   for name in $members; do subscribe "$name" && ln -s "$name/node.log" "$name-node.log"; done
 }
 
-knows_all_paths() { api "$1" deployment | jq -e "(.members | length) == $nodes and .missingPaths == 0"; } # MACHINE
+knows_all_paths() { api "$1" deployment | jq -en "input | (.members | length) == $nodes and .missingPaths == 0"; } # MACHINE
 
 # Whether the mean path cost changes by less than 1 % in two epochs. Starting the nodes and their streams keeps the shared cores
 # busy, which lengthens the pings, and the moving averages forget that only gradually.
 has_steady_costs() { # MACHINE
   before=$(api "$1" deployment | jq .meanCost)
   sleep $((2 * epoch))
-  api "$1" deployment | jq -e "(.meanCost / $before - 1 | fabs) < 0.01"
+  api "$1" deployment | jq -en "input | (.meanCost / $before - 1 | fabs) < 0.01"
 }
 
 # The messages are not durable, so no store hides a loss.

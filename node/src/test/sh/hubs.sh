@@ -49,7 +49,7 @@ is_connected() {
 
 # Whether a member's own view has a path to each running member, and to no other.
 knows_all_paths() { # MACHINE
-  api "$1" status | jq -e ".cost.reachable == $(echo "$members" | wc -w) - 1"
+  api "$1" status | jq -en "input | .cost.reachable == $(echo "$members" | wc -w) - 1"
 }
 
 laptops() { # [FLAG]...

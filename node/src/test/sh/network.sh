@@ -68,6 +68,17 @@ add_public() { # NAME NUMBER
   add_machine "$1" "$net.$2" hub "$net.254"
 }
 
+# Creates the machines n1, n2 and so on, each of which hears only its two neighbours.
+add_chain() { # MACHINES
+  add_namespace hub
+  add_bridge hub "$net.254"
+  for i in $(seq "$1"); do
+    add_public "n$i" "$i"
+    on "n$i" nft "add table ip chain_of; add chain ip chain_of arriving { type filter hook input priority 0; };
+      add rule ip chain_of arriving iifname eth0 ip saddr != { $net.$((i - 1)), $net.$((i + 1)) } drop"
+  done
+}
+
 # All LANs use the same private addresses, as home networks do. A forgotten connection is dropped in silence.
 add_router() { # NAME NUMBER [fully-random]
   add_public "$1" "$2"

@@ -7,6 +7,8 @@
 #   chain [SECONDS]     Six members can talk only to their neighbours. No will may fire for 600 s, and a download and an ssh
 #                       session must survive the restart and the crash of a middle member.
 #   throughput          Compares one and four relays in that chain with as many HAProxy processes.
+#   paused              With the packaged heap, 60 paused downloads must not hold up another stream, directly or over relays.
+#   crowd               With that heap, 1,024 streams over a relay pause in both directions, and must then be whole.
 #   delays FILE         Twenty members hold 100 sessions that are pinned to the links. Their mean round trip must be within 5 % of
 #                       their links' delays. FILE is a matrix of round trips in ms, separated by blanks, such as PlanetLab's.
 #
@@ -37,16 +39,11 @@ configure() { # NUMBER SEED LINE...
 
 start() { at "$1" start >>"n$1.log" & }
 
-knows_all() { get "$1" status | jq -e ".ready and .cost.reachable == $2 - 1"; }
+# Without 'input', jq 1.6 would succeed when the node does not answer.
+knows_all() { get "$1" status | jq -en "input | .ready and .cost.reachable == $2 - 1"; }
 
 start_chain() {
-  add_namespace hub
-  add_bridge hub "$net.254"
-  for i in $(seq 6); do
-    add_public "n$i" "$i"
-    on "n$i" nft "add table ip chain_of; add chain ip chain_of arriving { type filter hook input priority 0; };
-      add rule ip chain_of arriving iifname eth0 ip saddr != { $net.$((i - 1)), $net.$((i + 1)) } drop"
-  done
+  add_chain 6
   configure 1 2 'forward: 2222 -> n6:22, 8080 -> n6:80, 5206 -> n6:5201, 5203 -> n3:5201' 'topics: state from all' 'mqtt.listen: 1883'
   configure 3 2 'expose: 5201 to n1'
   configure 6 5 'expose: 22 to n1, 80 to n1, 5201 to n1' 'mqtt.listen: 1883'
@@ -149,6 +146,37 @@ throughput() {
   echo "four relays: $(megabits 5206) Mbit/s; HAProxy: $(megabits 6206) Mbit/s"
 }
 
+start_packaged() { # MEMBERS
+  export JDK_JAVA_OPTIONS='-Xmx192m -XX:NewSize=4m -XX:MaxNewSize=16m -XX:+ExitOnOutOfMemoryError'
+  add_chain "$1"
+  configure 1 2 "forward: $(seq 2 "$1" | sed 's/.*/520& -> n&:5201/' | paste -sd,)"
+  for i in $(seq 2 "$1"); do
+    configure "$i" $((i - 1)) 'expose: 5201 to n1' 'limits.relayed: 4096'
+    on "n$i" python3 "$here/stream_times.py" serve 5201 &
+  done
+  for i in $(seq "$1"); do start "$i"; done
+  await knows_all 1 "$1"
+}
+
+paused() {
+  start_packaged 4
+  for i in 2 3 4; do
+    check "no stream holds up another over $((i - 2)) relays" on n1 python3 "$here/stream_times.py" beside 60 "127.0.0.1:520$i"
+  done
+}
+
+crowd() {
+  prlimit --pid $$ --nofile=16384
+  start_packaged 3
+  # All namespaces share the kernel's memory for TCP, so their buffers must not grow. A maximum in tcp_rmem would not do,
+  # because Linux then drops segments that it has invited, and both directions of such a connection stall for minutes.
+  for i in 1 2 3; do
+    on "n$i" sysctl -q net.ipv4.tcp_moderate_rcvbuf=0 net.ipv4.tcp_rmem='4096 65536 6291456' net.ipv4.tcp_wmem='4096 16384 32768'
+  done
+  check "all streams are whole" on n1 python3 "$here/stream_times.py" crowd 1024 127.0.0.1:5203
+  check "no link was lost" [ -z "$(grep link-lost n?.log)" ]
+}
+
 delays() {
   # Java processes that optimize at once would keep each other from answering in time.
   export JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
@@ -179,7 +207,7 @@ delays() {
 }
 
 case ${1:-} in
-  chain | throughput | delays) "$@" ;;
-  *) echo "usage: $0 chain [SECONDS] | throughput | delays FILE" >&2 && exit 2 ;;
+  chain | throughput | paused | crowd | delays) "$@" ;;
+  *) echo "usage: $0 chain [SECONDS] | throughput | paused | crowd | delays FILE" >&2 && exit 2 ;;
 esac
 finish

@@ -1,17 +1,22 @@
-"""Times streams for versions.sh.
+"""Times streams for versions.sh and paths.sh.
 
 stream_times.py serve PORT
 stream_times.py compare ROUNDS SECONDS NAME=HOST:PORT...
+stream_times.py beside PAUSED HOST:PORT
+stream_times.py crowd STREAMS HOST:PORT
 
 Each round measures all targets in turn, so that a change of the machine's load hits them alike.
 """
 
 import contextlib
+import random
 import socket
 import statistics
 import sys
 import threading
 import time
+
+BLOCK = random.Random(1).randbytes(1 << 20)
 
 
 def connect(address: str, request: bytes) -> socket.socket:
@@ -25,7 +30,7 @@ def connect(address: str, request: bytes) -> socket.socket:
 def answer(client: socket.socket) -> None:
     with client, contextlib.suppress(OSError):
         client.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        block = bytes(1 << 20) if client.recv(1) == b"d" else b""
+        block = BLOCK if client.recv(1) == b"d" else b""
         while block:
             client.sendall(block)
         while data := client.recv(1 << 16):
@@ -67,6 +72,48 @@ def compare(rounds: int, seconds: float, targets: dict[str, str]) -> None:
         )
 
 
+def is_whole(download: socket.socket, count: int) -> bool:
+    """Returns whether a download that was never read begins with that many of the service's bytes."""
+    download.settimeout(120)
+    with download.makefile("rb") as data:
+        return all(data.read(len(BLOCK)) == BLOCK for _ in range(count // len(BLOCK)))
+
+
+def beside(count: int, address: str) -> bool:
+    """Returns whether paused downloads leave another half of its rate, and an echo under twice its time."""
+
+    def measure() -> tuple[float, float]:
+        rates, echoes = zip(*[(megabytes_per_second(address, 2), echo_micros(address)) for _ in range(5)])
+        return statistics.median(rates), statistics.median(echoes)
+
+    measure()  # lets Java compile
+    rate, echo = measure()
+    paused = [connect(address, b"d") for _ in range(count)]
+    time.sleep(10)
+    rate_beside, echo_beside = measure()
+    print(f"{rate:.0f} MB/s and {echo:.0f} us alone, {rate_beside:.0f} MB/s and {echo_beside:.0f} us beside {count}")
+    return all(is_whole(one, 10 << 20) for one in paused) and 2 * rate_beside >= rate and echo_beside < 2 * echo
+
+
+def crowd(count: int, address: str) -> bool:
+    """Pauses streams in both directions, and returns whether each is whole afterwards."""
+    paused = []
+    for _ in range(count):
+        paused.append(connect(address, b"d"))
+        paused[-1].recv(1, socket.MSG_PEEK)
+        paused[-1].setblocking(False)
+    for _ in range(20):
+        for session in paused:
+            with contextlib.suppress(BlockingIOError):
+                session.sendall(BLOCK)
+        time.sleep(1)
+    print(f"{count} streams are paused", flush=True)
+    time.sleep(70)  # longer than every timer of a stream that works
+    return all(is_whole(one, len(BLOCK)) for one in paused)
+
+
+if sys.argv[1] in ("beside", "crowd"):
+    sys.exit(not (beside if sys.argv[1] == "beside" else crowd)(int(sys.argv[2]), sys.argv[3]))
 if sys.argv[1] == "serve":
     server = socket.create_server(("", int(sys.argv[2])), backlog=2048)
     while True:

@@ -42,12 +42,8 @@ start_both() {
 # shellcheck disable=SC2086 # $pairs is a list
 case $1 in
   near)
-    add_namespace hub
-    add_bridge hub "$net.254"
+    add_chain 6
     for i in $(seq 6); do
-      add_public "n$i" "$i"
-      on "n$i" nft "add table ip chain_of; add chain ip chain_of arriving { type filter hook input priority 0; };
-        add rule ip chain_of arriving iifname eth0 ip saddr != { $net.$((i - 1)), $net.$((i + 1)) } drop"
       for last in 2 3 6; do
         next=$net.$((i + 1)):720$last
         [ "$i" != "$last" ] || next=127.0.0.1:5201
