@@ -83,7 +83,7 @@
                 <filter><!-- ELKI's jars have lists of classes under equal names; FastPAM1 looks up only this one -->
                   <artifact>io.github.elki-project:*</artifact>
                   <excludes>
-                    <exclude>%regex[META-INF/elki/(?!elki.database.ids.DBIDFactory).+]</exclude>
+                    <exclude>%regex[META-INF.elki[^.](?!elki.database.ids.DBIDFactory).+]</exclude>
                   </excludes>
                 </filter>
                 <filter><!-- the benchmarks of the search share its package -->

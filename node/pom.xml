@@ -155,7 +155,11 @@
                 <filter><!-- Each native library adds 0.6 MB. Those for Linux, macOS and Windows stay, except for rare processors. -->
                   <artifact>org.xerial:sqlite-jdbc</artifact>
                   <excludes>
-                    <exclude>%regex[org/sqlite/native/(FreeBSD|Windows/armv7|[^/]+/(x86|ppc64|arm))/.*]</exclude>
+                    <exclude>org/sqlite/native/FreeBSD/**</exclude>
+                    <exclude>org/sqlite/native/Windows/armv7/**</exclude>
+                    <exclude>org/sqlite/native/*/x86/**</exclude>
+                    <exclude>org/sqlite/native/*/ppc64/**</exclude>
+                    <exclude>org/sqlite/native/*/arm/**</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/versions/9/org/sqlite/nativeimage/**</exclude>
                   </excludes>
@@ -163,10 +167,10 @@
                 <filter><!-- what MQTT's codec never refers to -->
                   <artifact>io.netty:*</artifact>
                   <excludes>
-                    <exclude>%regex[io/netty/(bootstrap|buffer/search|channel/(group|local|nio|oio|pool))/.*]</exclude>
-                    <exclude>%regex[io/netty/channel/socket/(?!Channel).*]</exclude>
-                    <exclude>%regex[io/netty/handler/codec/(?!mqtt/)\w+/.*]</exclude>
-                    <exclude>%regex[io/netty/util/collection/(?!IntObject).*]</exclude>
+                    <!-- On Windows, the plugin turns each slash into a backslash, so a regular expression must have neither. -->
+                    <exclude>%regex[io.netty.(bootstrap|buffer.search|channel.(group|local|nio|oio|pool)).*]</exclude>
+                    <exclude>%regex[io.netty.channel.socket.(?!Channel).*]</exclude>
+                    <exclude>%regex[io.netty.util.collection.(?!IntObject).*]</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/services/**</exclude>
