@@ -45,4 +45,20 @@ final class Attachment {
         outStart = position;
         outPosition = position;
     }
+
+    void stopSending() {
+        outPosition = UNUSED;
+    }
+
+    /** Returns the part of a chunk that this circuit has yet to send. */
+    Output write(ReplayBuffer.Chunk chunk) {
+        Output data = circuit.write(chunk, outPosition);
+        outPosition = chunk.end();
+        return data;
+    }
+
+    Output writeEnd() {
+        outPosition++;
+        return Output.of(FrameType.END);
+    }
 }

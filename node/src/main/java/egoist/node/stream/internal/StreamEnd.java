@@ -193,17 +193,13 @@ public abstract class StreamEnd {
             return null;
         }
         if (to.outPosition < replay.end()) {
-            ReplayBuffer.Chunk chunk = replay.at(to.outPosition);
-            Output data = to.circuit.write(chunk, to.outPosition);
-            to.outPosition = chunk.end();
-            return data;
+            return to.write(replay.at(to.outPosition));
         }
         if (!open) {
             return null;
         }
         if (ended && to.outPosition == replay.end()) {
-            to.outPosition++;
-            return Output.of(FrameType.END);
+            return to.writeEnd();
         }
         if (applicationClosed) {
             return aborted == null ? Output.of(FrameType.DONE) : Output.RESET;
@@ -404,9 +400,7 @@ public abstract class StreamEnd {
 
     /** Makes that circuit the only one on which this end sends. */
     void makeCurrent(Attachment next) {
-        for (Attachment other : attachments) {
-            other.outPosition = other == next ? other.outPosition : Attachment.UNUSED;
-        }
+        attachments.stream().filter(other -> other != next).forEach(Attachment::stopSending);
         current = next;
         route = next.circuit.route();
         resumable = next.circuit.isResumable();
