@@ -1,6 +1,7 @@
 package egoist.node.stream.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -28,6 +29,18 @@ class SendWindowTest {
         assertTrue(sent < 60 * (5L << 20), sent + " bytes are on their way");
     }
 
+    /** The streams are idle, so that only their number can deny the large buffers. */
+    @Test
+    void aNodeSendsShortFramesOnlyWhileItIsCrowded() {
+        StreamMemory memory = new StreamMemory(HEAP_BYTES);
+        memory.maintain(memory.capacity() / 2 + 1);
+        assertEquals(StreamMemory.SHORT_BUFFER, memory.readBytes());
+        assertFalse(memory.beginBulk());
+        memory.maintain(memory.capacity() / 2);
+        assertEquals(FrameType.MAX_BODY, memory.readBytes());
+        assertTrue(memory.beginBulk());
+    }
+
     /** The buffers of that many circuits leave 15 MiB of the packaged heap, which is less than their own windows. */
     @Test
     void pausedStreamsUpToTheLimitFitThePackagedHeap() {
@@ -50,7 +63,6 @@ class SendWindowTest {
             ticks.forEach(Runnable::run);
         }
         assertTrue(memory.replayBytes() < 20L << 20, memory.replayBytes() + " bytes are kept");
-        assertEquals(StreamMemory.SHORT_BUFFER, memory.readBytes());
         assertEquals(0, typed.start(), "a session keeps its keystrokes");
     }
 }

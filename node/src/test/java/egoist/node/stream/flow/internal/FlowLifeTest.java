@@ -82,6 +82,7 @@ class FlowLifeTest extends ModelFlows {
         world.repair();
         assertTrue(longestGap(8000) <= 6000);
         forward.answers(CLIENT + 1).forEach(late -> assertTrue(late[0] >= 50, "sent after " + late[0] + " s"));
+        assertTrue(laptop.flows.snapshot().dropped().getOrDefault("no-route", 0L) > 0);
     }
 
     @Test
