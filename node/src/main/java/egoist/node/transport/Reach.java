@@ -87,7 +87,7 @@ public final class Reach {
 
     /** Returns whether the member runs a version from 0.15 on, whose requests for paths state their time. */
     boolean stampsPaths(GlobalId member) {
-        return !version(member).matches("|0\\.([0-9]|1[0-4])\\b.*");
+        return KnownNode.isAtLeast015(version(member));
     }
 
     /** Returns the open members to which a hidden member keeps connections; empty for an open member. */

@@ -15,6 +15,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,8 @@ public record KnownNode(
         SignedRecord signed,
         Reachability reach,
         @Nullable LinkSettings links) {
+    private static final Pattern BEFORE_015 = Pattern.compile("|0\\.(\\d|1[0-4])\\b.*");
+
     public KnownNode(
             GlobalId id,
             byte[] publicKey,
@@ -170,10 +173,15 @@ public record KnownNode(
     public boolean routesFrames() {
         try {
             String version = NodeRecord.parseFrom(signed.getPayload()).getVersion();
-            return !roster && !version.matches("|0\\.(\\d|1[0-4])\\b.*");
+            return !roster && isAtLeast015(version);
         } catch (InvalidProtocolBufferException e) {
             return false;
         }
+    }
+
+    /** Returns whether a version is 0.15 or later. An empty one is unknown, and counts as earlier. */
+    public static boolean isAtLeast015(String version) {
+        return !BEFORE_015.matcher(version).matches();
     }
 
     /** Returns the preferred endpoint. */
