@@ -123,7 +123,7 @@
     <profile><!-- ./mvnw -Pcompatibility -DskipTests verify: all public types of a release still compile and link. This module is built last. -->
       <id>compatibility</id>
       <properties>
-        <egoist.release>fac81e06</egoist.release><!-- the last one; -Degoist.release=COMMIT selects another -->
+        <egoist.release>4888dc51</egoist.release><!-- the last one; -Degoist.release=COMMIT selects another -->
         <released>${project.build.directory}/released/${egoist.release}</released>
       </properties>
       <dependencies><!-- their jars are compared too, so a parallel build must finish them first -->
