@@ -47,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The overlays that versions 0.4, 0.5 and 0.8 to 0.14 founded keep working. Samples are named by their commits. */
+/** The overlays that versions 0.4, 0.5 and 0.8 to 0.15 founded keep working. Samples are named by their commits. */
 @Timeout(600)
 @Tag("slow")
 class StoredFleetTest {
@@ -129,7 +129,8 @@ class StoredFleetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"482cc6a0", "4d590983", "88cfc420", "ce2de9ff", "cac20ae3", "945932fb", "fac81e06"})
+    @ValueSource(
+            strings = {"482cc6a0", "4d590983", "88cfc420", "ce2de9ff", "cac20ae3", "945932fb", "fac81e06", "4888dc51"})
     void theStoreOfTheServerKeepsItsRetainedMessage(String commit) throws Exception {
         StoredNode.copy(commit, folder);
         try (Node server = start("server", address)) {
@@ -145,8 +146,13 @@ class StoredFleetTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ce2de9ff, links: both-ways", "cac20ae3, redundancy: 0.02", "945932fb, policy: balanced-best-response"})
-    void aThirdMachineJoinsWithAnUnusedToken(String commit, String option) throws Exception {
+    @CsvSource({
+        "ce2de9ff, links: both-ways, best-response",
+        "cac20ae3, redundancy: 0.02, bounded-best-response",
+        "945932fb, policy: balanced-best-response, balanced-best-response",
+        "4888dc51, policy: balanced-best-response, bounded-best-response"
+    })
+    void aThirdMachineJoinsWithAnUnusedToken(String commit, String option, String currentPolicy) throws Exception {
         StoredNode.copy(commit, folder);
         String[] join = {"join", "--no-start", "--config=" + folder.resolve("spare/node.yaml")};
         try (InputStream token = Files.newInputStream(folder.resolve("spare.token"))) {
@@ -162,13 +168,19 @@ class StoredFleetTest {
                             .anyMatch(member -> member.id().equals(spare.id().toString())),
                     spare::status);
             assertTrue(spare.awaitReady(Await.DEADLINE));
+            Await.until("the policy", () -> shownConfig("spare").contains(currentPolicy), spare::status);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"server", "sensor"})
-    void aStoredDeploymentStillApplies(String machine) throws Exception {
-        StoredNode.copy("fac81e06", folder);
+    @CsvSource({"fac81e06, server", "fac81e06, sensor", "4888dc51, server", "4888dc51, sensor"})
+    void aStoredDeploymentStillApplies(String commit, String machine) throws Exception {
+        StoredNode.copy(commit, folder);
+        String shown = shownConfig(machine);
+        assertTrue(shown.contains("bounded-best-response"), shown);
+    }
+
+    private String shownConfig(String machine) {
         String[] show = {"config", "show", "--config=" + folder.resolve(machine + "/node.yaml")};
         StringWriter shown = new StringWriter();
         assertEquals(
@@ -176,7 +188,7 @@ class StoredFleetTest {
                 TestCommands.commandLine(Map.of(), InputStream.nullInputStream(), show)
                         .setOut(new PrintWriter(shown))
                         .execute(show));
-        assertTrue(shown.toString().contains("bounded-best-response"), shown::toString);
+        return shown.toString();
     }
 
     private X509CRL list() throws Exception {

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Results and journals of every release can be read, and programs written for a release compile and run unchanged. */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
@@ -112,7 +114,8 @@ class StoredFilesTest {
         "c128a94, egoist-data/journal",
         "1feff4f7, egoist-data/journal",
         "945932fb, node.journal",
-        "fac81e06, node.journal"
+        "fac81e06, node.journal",
+        "4888dc51, node.journal"
     })
     void theJournalOfAFounderReplays(String commit, String file) {
         Path journal = Path.of("../node").resolve(SAMPLES).resolve(commit + "/node/server/" + file);
@@ -173,7 +176,9 @@ class StoredFilesTest {
         "cac20ae3/results-plain, k-closest",
         "945932fb/results-plain, k-closest",
         "945932fb/results-asked, balanced-best-response",
-        "fac81e06/results-asked, k-random"
+        "fac81e06/results-asked, k-random",
+        "4888dc51/results-plain, k-closest",
+        "4888dc51/results-asked, k-random"
     })
     void resultsWithTypedNotesAreComparedReportedAndPlotted(String sample, String policy) throws IOException {
         String stored = SAMPLES.resolve(sample).toString();
@@ -187,6 +192,24 @@ class StoredFilesTest {
         String answer = egoist("run", study, "--out", folder.resolve("results").toString());
         assertTrue(answer.contains("28.4 % shorter"), answer);
         assertTrue(answer.endsWith("egoist node deploy --policy balanced-best-response --k 4\n"), answer);
+    }
+
+    /** The sentences of a verdict may be reworded, and it may get more fields. */
+    @Test
+    void measurementsThatStateTheirPolicyGetTheStoredVerdict() {
+        System.setProperty("egoist.home", "..");
+        Path sample = SAMPLES.resolve("4888dc51");
+        String out = folder.resolve("results").toString();
+        String printed = egoist("what-if", sample.resolve("delays.csv").toString(), "--out", out, "--format", "json");
+        JsonNode verdict = JsonMapper.shared().readTree(printed).required("verdict");
+        JsonNode stored =
+                JsonMapper.shared().readTree(sample.resolve("asked.json")).required("verdict");
+        for (String field : stored.propertyNames()) {
+            assertTrue(verdict.has(field), field);
+            if (!List.of("summary", "notes").contains(field)) {
+                assertEquals(stored.get(field), verdict.get(field), field);
+            }
+        }
     }
 
     /** Returns the mean cost in milliseconds by policy and k. */
@@ -213,7 +236,8 @@ class StoredFilesTest {
     }
 
     @AfterEach
-    void forgetAllowedFolders() {
+    void forgetFolders() {
+        System.clearProperty("egoist.home");
         System.clearProperty("egoist.config");
     }
 
