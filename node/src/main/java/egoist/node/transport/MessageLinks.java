@@ -17,6 +17,7 @@ import egoist.protocol.forwarding.internal.MemberProfile;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
 import javax.net.ssl.SSLSocket;
@@ -163,6 +164,16 @@ public final class MessageLinks {
     /** Returns whether a node is a member now. */
     public boolean admits(GlobalId id) {
         return membership.admits(id);
+    }
+
+    /** Returns when a node's record ceases to prove membership, or null if this node holds no valid one. */
+    public @Nullable Instant admittedUntil(GlobalId id) {
+        return membership.admittedUntil(id);
+    }
+
+    /** Returns the name in a node's stored record, if that had become invalid while this node was stopped. */
+    public Optional<String> refusedName(GlobalId id) {
+        return context.directory().refusedName(id);
     }
 
     /** Returns whether a node is known to be no longer admitted, even if its record was forgotten long before. */

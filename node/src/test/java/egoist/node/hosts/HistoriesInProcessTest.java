@@ -53,7 +53,7 @@ import org.slf4j.helpers.NOPLogger;
 
 /**
  * Plays the histories of {@link HistoriesTest} without root, on nodes in this process whose timers are short. The cuts are emulated, a
- * pause is a cut from all, and an incident that concerns addresses is only a crash.
+ * pause is a cut from all, an expiry is a removal, and an incident that concerns addresses is only a crash.
  */
 @Tag("slow")
 @Timeout(900)
@@ -141,7 +141,7 @@ class HistoriesInProcessTest {
     void everyMemberGetsItsRenewalTheOrdersAndTheMessages(int seed) throws Exception {
         history = new History(seed);
         history.members().forEach(member -> endpoints.add(Loopback.freeEndpoint()));
-        authority = new HistoryAuthority(history, directory, SECOND);
+        authority = new HistoryAuthority(history, directory, SECOND, null);
         ledger = new MessageLedger(history);
         for (int member = 1; member <= history.founders; member++) {
             start(member);
@@ -253,7 +253,7 @@ class HistoriesInProcessTest {
                 start(member);
             }
             case CHANGE_CUTS -> {} // the underlay reads the time
-            case DEPLOY, DEPLOY_UNKNOWN, WITHDRAW, REMOVE -> authority.play(event, ledger);
+            case DEPLOY, DEPLOY_UNKNOWN, WITHDRAW, REMOVE, EXPIRE -> authority.play(event, ledger);
         }
     }
 

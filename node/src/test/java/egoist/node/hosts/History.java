@@ -23,7 +23,8 @@ import java.util.stream.IntStream;
  *
  * <p>A negative seed has a shared key and plain messages. Any other has durable messages and an authority, which renews the
  * certificates, deploys, withdraws an invitation and may remove the last member. Half of those overlays are chains, in which
- * each member reaches only the two beside it.
+ * each member reaches only the two beside it. In a quarter, the last member is a guest instead, whose certificate ends while
+ * another member is stopped.
  */
 final class History {
     static final int SECONDS = 60;
@@ -36,7 +37,10 @@ final class History {
     final boolean certified;
     final boolean chain;
 
-    /** The member that is removed, or 0. */
+    /** Whether the member that is removed is a guest, whose certificate ends. */
+    final boolean guest;
+
+    /** The member that is removed or expires, or 0. */
     final int removed;
 
     final int size;
@@ -75,6 +79,7 @@ final class History {
         /** The authority deploys a policy of a later version. */
         DEPLOY_UNKNOWN,
         REMOVE,
+        EXPIRE,
         WITHDRAW
     }
 
@@ -126,9 +131,12 @@ final class History {
         random = new SplittableRandom(seed);
         certified = seed >= 0;
         chain = certified && seed % 2 == 0;
-        size = chain ? random.nextInt(4, 7) : Math.max(random.nextInt(2, 7), random.nextInt(2, 7));
-        removed = certified && size > (chain ? 4 : 2) && random.nextBoolean() ? size : 0;
-        founders = Math.max(2, size - random.nextInt(3));
+        guest = certified && (seed % 8 == 1 || seed % 8 == 2);
+        int drawn = chain ? random.nextInt(4, 7) : Math.max(random.nextInt(2, 7), random.nextInt(2, 7));
+        int fewestRemaining = chain ? 4 : 2;
+        size = guest ? Math.max(drawn, fewestRemaining + 1) : drawn;
+        removed = guest || (certified && size > fewestRemaining && random.nextBoolean()) ? size : 0;
+        founders = guest ? size : Math.max(2, size - random.nextInt(3));
         bothWays = random.nextBoolean();
         busy = random.nextBoolean();
         relays = someMembers();
@@ -222,9 +230,32 @@ final class History {
             events.add(new Event(random.nextInt(SECONDS), action, 1));
         }
         events.add(new Event(random.nextInt(SECONDS), Action.WITHDRAW, 1));
-        if (removed != 0) {
+        if (guest) {
+            drawExpiry();
+        } else if (removed != 0) {
             events.add(new Event(random.nextInt(SECONDS), Action.REMOVE, removed));
         }
+    }
+
+    /** One member is stopped for so long before the expiry that the guest publishes meanwhile. */
+    private void drawExpiry() {
+        int end = random.nextInt(20, SECONDS - 10);
+        int stopped = pick(
+                remaining().stream().filter(member -> member != withLostData()).toList());
+        Set<Action> outages = Set.of(Action.START, Action.STOP, Action.CRASH, Action.PAUSE, Action.RESUME);
+        events.removeIf(event -> event.member == stopped && outages.contains(event.action));
+        events.add(new Event(random.nextInt(end - 12), pick(List.of(Action.STOP, Action.CRASH)), stopped));
+        events.add(new Event(end, Action.EXPIRE, removed));
+        events.add(new Event(random.nextInt(end + 3, SECONDS), Action.START, stopped));
+    }
+
+    /** Returns when the guest's certificate ends. There must be a guest. */
+    int expirySecond() {
+        return events.stream()
+                .filter(event -> event.action == Action.EXPIRE)
+                .findAny()
+                .orElseThrow()
+                .second;
     }
 
     /** Draws a cut between two sites, or between one member of each. */

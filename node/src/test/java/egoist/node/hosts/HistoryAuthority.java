@@ -39,6 +39,9 @@ final class HistoryAuthority {
     private final Path directory;
     private final CertificateAuthority authority;
 
+    /** Null unless a certificate ends. */
+    private final Instant guestEnd;
+
     /** The k of each deployment that this version can run. Each has a higher one. */
     private final List<Integer> runnable = new ArrayList<>();
 
@@ -50,10 +53,13 @@ final class HistoryAuthority {
      * Issues the certificates, and gives each member the first deployment.
      *
      * @param second how long a second of the history takes
+     * @param begin when the events will begin; null if that is unknown, so that a guest must be removed in place of its expiry
      */
-    HistoryAuthority(History history, Path directory, Duration second) throws IOException, GeneralSecurityException {
+    HistoryAuthority(History history, Path directory, Duration second, Instant begin)
+            throws IOException, GeneralSecurityException {
         this.history = history;
         this.directory = directory;
+        this.guestEnd = history.guest && begin != null ? begin.plus(second.multipliedBy(history.expirySecond())) : null;
         this.authority = CertificateAuthority.create("egoist", Duration.ofDays(3650));
         authority.store(folder().resolve("ca.p12"), PASSWORD.toCharArray());
         DurableFiles.write(password(), PASSWORD.getBytes(StandardCharsets.UTF_8), DurableFiles.Readers.OWNER);
@@ -62,8 +68,11 @@ final class HistoryAuthority {
         try (AuthorityFolder records = records()) {
             Instant now = Instant.now();
             for (int member : history.members()) {
-                Instant end = now.plus(DUE).plus(second.multipliedBy(history.renewalSecond(member)));
-                Identity identity = authority.issue("n" + member, now.minus(CertificateAuthority.BACKDATED), end, true);
+                boolean expires = guestEnd != null && member == history.removed;
+                Instant end =
+                        expires ? guestEnd : now.plus(DUE).plus(second.multipliedBy(history.renewalSecond(member)));
+                Identity identity =
+                        authority.issue("n" + member, now.minus(CertificateAuthority.BACKDATED), end, !expires);
                 records.learn(List.of(identity.certificate()), List.of());
                 identity.store(keys(member).resolve("node.p12"), PASSWORD.toCharArray());
                 authority.writeCertificate(keys(member).resolve("ca.crt"));
@@ -105,9 +114,13 @@ final class HistoryAuthority {
     void play(History.Event event, MessageLedger ledger) throws IOException, GeneralSecurityException {
         switch (event.action()) {
             case WITHDRAW -> remove(OLD_INVITATION);
-            case REMOVE -> {
-                ledger.removed(System.currentTimeMillis());
-                remove("n" + event.member());
+            case REMOVE, EXPIRE -> {
+                if (guestEnd == null) {
+                    ledger.removed(System.currentTimeMillis());
+                    remove("n" + event.member());
+                } else {
+                    ledger.removed(guestEnd.toEpochMilli());
+                }
             }
             default -> deploy(event.action() == History.Action.DEPLOY);
         }

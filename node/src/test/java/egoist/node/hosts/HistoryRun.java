@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import tools.jackson.databind.JsonNode;
 
 /** Plays a {@link History} on real nodes, each with the program {@code traffic.py} beside it. */
@@ -26,6 +27,9 @@ final class HistoryRun {
 
     /** The time within which a node stores the members that it has met. */
     private static final long STORE_MILLIS = 7000;
+
+    /** The time for all that precedes the events. It is fixed if there is a guest, whose certificate must end among them. */
+    private static final Duration PREPARATION = Duration.ofSeconds(150);
 
     private static final String LAST_INVITATION = "invited-after";
     private static final String SEEDS = "seeds.test";
@@ -41,19 +45,31 @@ final class HistoryRun {
     /** Null with a shared key. */
     private final HistoryAuthority authority;
 
+    private final Instant plannedBegin = Instant.now().plus(PREPARATION);
+    private final List<FutureTask<String>> restartChecks = new ArrayList<>();
+
     private long changedMillis;
     private long reinstalledMillis;
 
     HistoryRun(History history, Hosts hosts) throws Exception {
         this.history = history;
         this.ledger = new MessageLedger(history);
-        this.authority =
-                history.certified ? new HistoryAuthority(history, hosts.directory, Duration.ofSeconds(1)) : null;
+        this.authority = history.certified
+                ? new HistoryAuthority(history, hosts.directory, Duration.ofSeconds(1), plannedBegin)
+                : null;
         this.hosts = hosts;
     }
 
     /** Returns the seconds from the last change until everything worked. */
     long run() throws Exception {
+        try {
+            return playAndCheck();
+        } finally {
+            restartChecks.forEach(check -> check.cancel(true));
+        }
+    }
+
+    private long playAndCheck() throws Exception {
         for (int member : history.members()) {
             create(member);
         }
@@ -71,6 +87,11 @@ final class HistoryRun {
             useServices();
         }
         Thread.sleep(STORE_MILLIS);
+        awaitRestartChecks();
+        if (history.guest) {
+            Thread.sleep(
+                    Math.max(0, Duration.between(Instant.now(), plannedBegin).toMillis()));
+        }
         int second = 0;
         for (History.Event event : history.events) {
             Thread.sleep(1000L * (event.second() - second));
@@ -82,10 +103,28 @@ final class HistoryRun {
         await(() -> missingMessages(history.remaining().size()));
         useServices();
         long seconds = await(this::missing) / 1000;
+        awaitRestartChecks();
         if (history.certified) {
             checkOrdersAndMessages();
         }
         return seconds;
+    }
+
+    /** Starts a member during the history, and watches what it says about missing messages. */
+    private void restart(int member) throws Exception {
+        RestartCheck check = new RestartCheck(member, nodes.get(member), this::readLedger);
+        nodes.get(member).start();
+        if (history.certified && member != history.removed) {
+            FutureTask<String> task = new FutureTask<>(check);
+            restartChecks.add(task);
+            new Thread(task, "restart of n" + member).start();
+        }
+    }
+
+    private void awaitRestartChecks() throws Exception {
+        for (FutureTask<String> check : restartChecks) {
+            assertEquals("", check.get(), () -> history + "\nlogs: " + hosts.directory);
+        }
     }
 
     private void checkOrdersAndMessages() throws Exception {
@@ -148,7 +187,7 @@ final class HistoryRun {
 
     @Override
     public String toString() {
-        return ledger.toString();
+        return ledger + ", " + restartChecks.size() + " restarts checked";
     }
 
     private String address(int member) {
@@ -195,7 +234,7 @@ final class HistoryRun {
         applyCuts(History.BEFORE);
         publishNames();
         for (int member : stopped) {
-            nodes.get(member).start();
+            restart(member);
         }
         changed(history.incident + " " + stopped);
     }
@@ -204,11 +243,12 @@ final class HistoryRun {
         return hosts.directory.resolve(name).toString();
     }
 
-    private void restore(HostNode node) throws Exception {
+    private void restore(int member) throws Exception {
+        HostNode node = nodes.get(member);
         node.kill();
         Files.move(hosts.directory.resolve(node.name), hosts.directory.resolve("old-disk"));
         Files.move(hosts.directory.resolve("backup"), hosts.directory.resolve(node.name));
-        node.start();
+        restart(member);
     }
 
     private void move(int member, String address) throws Exception {
@@ -288,14 +328,14 @@ final class HistoryRun {
     private void play(History.Event event) throws Exception {
         HostNode node = nodes.get(event.member());
         switch (event.action()) {
-            case START -> node.start();
+            case START -> restart(event.member());
             case STOP -> node.signal("TERM");
             case CRASH -> node.signal("KILL");
             case PAUSE -> node.signal("STOP");
             case RESUME -> node.signal("CONT");
             case CHANGE_CUTS -> applyCuts(event.second());
-            case RESTORE -> restore(node);
-            case DEPLOY, DEPLOY_UNKNOWN, WITHDRAW, REMOVE -> authority.play(event, ledger);
+            case RESTORE -> restore(event.member());
+            case DEPLOY, DEPLOY_UNKNOWN, WITHDRAW, REMOVE, EXPIRE -> authority.play(event, ledger);
         }
         changed(event.toString());
     }

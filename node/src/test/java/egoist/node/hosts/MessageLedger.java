@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Compares the durable messages of a {@link History} with what the members' sessions have got. Thread-safe. */
 final class MessageLedger {
@@ -87,6 +88,23 @@ final class MessageLedger {
             }
         }
         return missing;
+    }
+
+    /**
+     * Returns the sources of which a member lacks a message from before some time, and has no gap for it. A member cannot know of
+     * a source from which it has never had a message.
+     */
+    synchronized Set<Integer> owingSources(int member, long untilMillis) {
+        Set<Integer> met = received.getOrDefault(member, Set.of()).stream()
+                .map(Message::source)
+                .collect(Collectors.toSet());
+        return published.stream()
+                .filter(message -> message.millis > subscribedMillis.getOrDefault(member, Long.MAX_VALUE))
+                .filter(message -> message.millis < untilMillis && met.contains(message.source))
+                .filter(message -> message.source != history.removed || message.millis < removedMillis)
+                .filter(message -> !isAccountedFor(message, member))
+                .map(Message::source)
+                .collect(Collectors.toSet());
     }
 
     /** No member can know of one that was removed before it had reached any. */

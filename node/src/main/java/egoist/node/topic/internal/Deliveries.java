@@ -103,6 +103,7 @@ final class Deliveries {
                 .forEach(will -> wills.restore(will.getKey(), will.getValue()));
         recovery.history.load(contents, checkpoints.loadClock(contents));
         boolean hasWitnesses = recovery.runs.load(contents);
+        recovery.known.load(contents);
         subscriptions.run(() -> {
             sessions.load(contents, this::add);
             sessions.hold(hasWitnesses);
@@ -142,6 +143,7 @@ final class Deliveries {
             }
             recovery.want();
             recovery.recoverOwn();
+            recovery.lags.poll(surroundings.members()); // so that even the first status of a run is right
         });
     }
 

@@ -12,6 +12,7 @@ import egoist.node.view.Member;
 import egoist.protocol.forwarding.internal.Interest;
 import egoist.protocol.forwarding.internal.MemberProfile;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The {@link Surroundings} on a real node. Thread-safe. */
 final class NodeSurroundings implements Surroundings {
@@ -217,6 +219,16 @@ final class NodeSurroundings implements Surroundings {
 
     private static boolean isLater(String version) {
         return !version.isEmpty() && !WITHOUT_STORE.matcher(version).lookingAt();
+    }
+
+    @Override
+    public @Nullable Admission admission(GlobalId id) {
+        Instant until = links.admittedUntil(id);
+        if (until == null) {
+            return links.refusedName(id).map(Admission::ended).orElse(null);
+        }
+        long untilMillis = until.equals(Instant.MAX) ? Long.MAX_VALUE : until.toEpochMilli();
+        return new Admission(links.claimedName(id), untilMillis, links.retainingRun(id));
     }
 
     @Override

@@ -46,6 +46,7 @@ final class Recovery {
     final Positions positions;
     final Subscriptions subscriptions;
     final Consumer<Consumer<Publisher>> publisher;
+    final KnownSources known;
     final SourceLags lags;
     final RemovedSources removed;
     private final Openings openings = new Openings();
@@ -82,8 +83,9 @@ final class Recovery {
         this.surroundings = surroundings;
         this.publisher = publisher;
         this.pace = new BacklogPace(sessions);
+        this.known = new KnownSources(runs, clock, surroundings, checkpoints::putFact);
         this.removed = new RemovedSources(this, surroundings);
-        this.lags = new SourceLags(positions, surroundings, clock);
+        this.lags = new SourceLags(this, surroundings);
     }
 
     /** Returns since when any subscriber wants the messages of a rule. Only sessions want those from before this run. */
@@ -145,7 +147,7 @@ final class Recovery {
 
     /** Takes a durable message that a page must bring, because it is not the next one. */
     void postponed(GlobalId id, Body.Entry entry) {
-        removed.missed(id);
+        known.missed(id);
         pace.postponed(id, entry.topic());
         if (entry.isRetained()) { // the page may leave it out, or have a gap in its place
             intake.retained.missed(id);
@@ -304,7 +306,7 @@ final class Recovery {
     void missed(GlobalId id) {
         positions.missed(id);
         intake.retained.missed(id);
-        removed.missed(id);
+        known.missed(id);
     }
 
     /** Returns the wills that the rules accept, each with its source. */
@@ -348,7 +350,7 @@ final class Recovery {
             positions.refer(id, page);
             return;
         }
-        Position known = positions.of(id);
+        Position before = positions.of(id);
 
         boolean restored =
                 !id.equals(surroundings.self()) && lostLogs.take(id, page, maxAgeMillis(source) - transitMillis);
@@ -359,9 +361,9 @@ final class Recovery {
         if (isNext) {
 
             List<Item> items = page.getItemsList().stream()
-                    .filter(item -> item.getMark().getSequence() > known.sequence() && isValid(item))
+                    .filter(item -> item.getMark().getSequence() > before.sequence() && isValid(item))
                     .toList();
-            new Replay(this, source, page, known, transitMillis).deliver(items);
+            new Replay(this, source, page, before, transitMillis).deliver(items);
             if (id.equals(surroundings.self())
                     && !items.isEmpty()
                     && items.get(0).getIncarnation() != surroundings.incarnation()) {
@@ -430,8 +432,8 @@ final class Recovery {
     /** Must be called once a second while the node has rules. */
     void poll() {
         Map<GlobalId, Surroundings.Standing> members = surroundings.members();
-        wills.poll(members, surroundings::isRemoved).forEach(this::deliver);
-        removed.poll(members);
+        wills.poll(members, known::isRemoved).forEach(this::deliver);
+        removed.poll(members, subscriptions.get(sessions::hasRestored));
         pace.poll();
 
         Map<GlobalId, RetainedSources.Holder> holders = new HashMap<>();
@@ -462,11 +464,11 @@ final class Recovery {
                             standing.alive() && (standing.run() == 0 || !positions.isBehind(id)),
                             audiences));
         });
-        lags.poll(members, removed::owesNothing);
+        lags.poll(members);
         if (pace.mayAsk(surroundings.self())) {
             recoverOwn();
         }
-        request(intake.retained.poll(holders, surroundings::isRemoved, () -> publisher.accept(Publisher::exposed)));
+        request(intake.retained.poll(holders, known::isRemoved, () -> publisher.accept(Publisher::exposed)));
     }
 
     /** Delivers a will for its source, whose true state this node fetches if it returns. */

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
@@ -59,14 +60,8 @@ final class RunHistory {
                     .addAllRuns(runs.subList(1, runs.size()));
         }
         save(next.addRuns(run));
-        List<String> members = contents.facts.keySet().stream()
-                .filter(key -> key.matches(MEMBER + "[0-9a-f]{32}"))
-                .toList();
-        for (String key : members) {
-            seen.putIfAbsent(
-                    GlobalId.parse(key.substring(MEMBER.length())),
-                    contents.fact(key, Runs.parser(), Runs.getDefaultInstance()));
-        }
+        contents.factsOfMembers(MEMBER, Runs.parser(), Runs.getDefaultInstance())
+                .forEach(seen::putIfAbsent);
         return seen.values().stream().anyMatch(one -> one.getSeenCount() > 0 && !one.getOneSided());
     }
 
@@ -149,6 +144,11 @@ final class RunHistory {
 
     boolean isSeenRemoved(GlobalId member) {
         return seen(member).getSeenRemoved();
+    }
+
+    /** Returns the members about which anything is noted. */
+    Set<GlobalId> members() {
+        return seen.keySet();
     }
 
     private Runs seen(GlobalId member) {

@@ -9,7 +9,7 @@ import java.util.Locale;
  * A source of which this node may lack durable messages.
  *
  * @param name the source's name if that refers to it, otherwise its id
- * @param since when this run of the node has fallen behind, by the machine's clock
+ * @param since when the node has fallen behind, by the machine's clock
  * @param duration the time since then
  */
 public record SourceLag(String id, String name, State state, Instant since, Duration duration) {

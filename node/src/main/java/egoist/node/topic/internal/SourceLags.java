@@ -2,6 +2,7 @@ package egoist.node.topic.internal;
 
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.internal.Surroundings.Standing;
+import egoist.node.topic.internal.message.DurableWire.SavedSource;
 import egoist.node.topic.internal.message.MessageClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,63 +10,99 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
-/** Watches for how long this node has been behind on each source, and without progress. Guarded by {@link Deliveries}. */
+/**
+ * Watches for how long this node has been behind on each source, and without progress. {@link KnownSources} keeps that for the next
+ * run. Guarded by {@link Deliveries}.
+ */
 final class SourceLags {
     private static final int STUCK_SECONDS = 120;
 
+    private final Recovery recovery;
+    private final KnownSources known;
     private final Positions positions;
     private final Surroundings surroundings;
     private final MessageClock clock;
     private Map<GlobalId, Lag> lags = Map.of();
 
     /** @param stalledSeconds counts polls, so that a sleep of this machine is not blamed on the source */
-    private record Lag(long sinceMillis, boolean alive, long progress, int stalledSeconds) {
+    private record Lag(boolean alive, long progress, int stalledSeconds) {
         private SourceLag.State state() {
             return !alive
                     ? SourceLag.State.AWAY
                     : stalledSeconds >= STUCK_SECONDS ? SourceLag.State.STUCK : SourceLag.State.FETCHING;
         }
+
+        private Lag next(boolean isAlive, long newProgress) {
+            boolean restarts = newProgress != progress || (alive && !isAlive);
+            return new Lag(isAlive, newProgress, restarts ? 0 : stalledSeconds + (alive ? 1 : 0));
+        }
     }
 
-    SourceLags(Positions positions, Surroundings surroundings, MessageClock clock) {
-        this.positions = positions;
+    SourceLags(Recovery recovery, Surroundings surroundings) {
+        this.recovery = recovery;
+        this.known = recovery.known;
+        this.positions = recovery.positions;
         this.surroundings = surroundings;
-        this.clock = clock;
+        this.clock = recovery.clock;
     }
 
     /** Must be called once a second. */
-    void poll(Map<GlobalId, Standing> members, Predicate<GlobalId> owesNothing) {
+    void poll(Map<GlobalId, Standing> members) {
         Map<GlobalId, Lag> next = new HashMap<>();
-        members.forEach((id, standing) -> {
-            if (positions.isBehind(id)
-                    && (standing.alive() ? standing.answers() : positions.logs(id) && !owesNothing.test(id))) {
-                long progress = positions.progress(id);
-                Lag last = lags.getOrDefault(id, new Lag(clock.steadyMillis(), false, progress, 0));
-                boolean stalled = last.alive && last.progress == progress;
-                next.put(
-                        id,
-                        new Lag(last.sinceMillis, standing.alive(), progress, stalled ? last.stalledSeconds + 1 : 0));
+        for (GlobalId id : known.ids()) {
+            Standing standing = members.getOrDefault(id, Standing.ABSENT);
+            if (standing.alive() ? standing.answers() && positions.isBehind(id) : mayHoldMessages(id)) {
+                long progress = positions.follows(id) ? positions.progress(id) : 0;
+                Lag saved = new Lag(false, progress, known.get(id).getStuck() ? STUCK_SECONDS : 0);
+                Lag lag = lags.getOrDefault(id, saved).next(standing.alive(), progress);
+                next.put(id, lag);
+                known.change(id, source -> note(id, lag, members.containsKey(id), source));
+            } else {
+                known.change(id, source -> source.clearBehindMillis().clearStuck());
             }
-        });
+        }
         lags = next;
+    }
+
+    private boolean mayHoldMessages(GlobalId absent) {
+        SavedSource source = known.get(absent);
+        return (positions.logs(absent) || source.getBehindMillis() != 0 || source.getRanUnseen())
+                && source.getCompleteMillis() == 0
+                && !recovery.runs.isSeenRemoved(absent)
+                && !recovery.intake
+                        .rules()
+                        .audiences(audience -> known.mayBeIn(audience, absent))
+                        .isEmpty();
+    }
+
+    private void note(GlobalId id, Lag lag, boolean listed, SavedSource.Builder source) {
+        source.setStuck(lag.stalledSeconds >= STUCK_SECONDS);
+        if (source.getBehindMillis() == 0) {
+            source.setBehindMillis(clock.stamp());
+        }
+        if (listed) {
+            source.setShownName(surroundings.verifiedName(id));
+        } else if (source.getShownName().isEmpty()) {
+            source.setShownName(source.getName().isEmpty() ? id.toString() : source.getName());
+        }
     }
 
     /** Returns the lags, the longest first. */
     List<SourceLag> current() {
         return lags.entrySet().stream()
-                .filter(lag -> positions.isBehind(lag.getKey()))
+                .filter(lag -> !lag.getValue().alive || positions.isBehind(lag.getKey()))
                 .map(lag -> describe(lag.getKey(), lag.getValue()))
                 .sorted(Comparator.comparing(SourceLag::duration).reversed().thenComparing(SourceLag::name))
                 .toList();
     }
 
     private SourceLag describe(GlobalId id, Lag lag) {
-        long millis = clock.steadyMillis() - lag.sinceMillis;
+        SavedSource source = known.get(id);
+        long millis = clock.age(source.getBehindMillis()).likelyMillis();
         return new SourceLag(
                 id.toString(),
-                surroundings.verifiedName(id),
+                source.getShownName(),
                 lag.state(),
                 Instant.ofEpochSecond((clock.wallMillis() - millis) / 1000),
                 Duration.ofMillis(millis));

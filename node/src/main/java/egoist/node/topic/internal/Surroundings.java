@@ -5,6 +5,7 @@ import egoist.node.stream.rule.Audience;
 import egoist.node.topic.internal.forwarding.DirectLinks;
 import egoist.node.topic.internal.message.Age;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** What {@link TopicState} needs to know about its node and the overlay. No method blocks or calls back. */
 interface Surroundings {
@@ -14,7 +15,28 @@ interface Surroundings {
      * @param run differs between the member's runs; 0 unless its record announces retained messages, a log or wills
      * @param answers whether it answers requests for its log and its wills, which version 0.5 does not
      */
-    record Standing(long run, boolean answers, boolean alive) {}
+    record Standing(long run, boolean answers, boolean alive) {
+        static final Standing ABSENT = new Standing(0, false, false);
+    }
+
+    /**
+     * What a member's record states, whether or not the member is listed.
+     *
+     * @param untilMillis when the record ceases to prove membership, by the machine's clock
+     * @param run as in {@link Standing}
+     */
+    record Admission(String name, long untilMillis, long run) {
+        private static final long LONG_AGO = 1;
+
+        /** Returns the admission of a member whose record has become invalid while this node was stopped. */
+        static Admission ended(String name) {
+            return new Admission(name, LONG_AGO, 0);
+        }
+
+        boolean isValid() {
+            return untilMillis != LONG_AGO;
+        }
+    }
 
     /**
      * A run of a version before 0.7.
@@ -78,7 +100,14 @@ interface Surroundings {
     /** Returns the name in a member's record, which proves nothing; empty if there is no record. */
     String claimedName(GlobalId member);
 
-    /** Returns whether a node is no longer admitted. One that has failed or left, or was forgotten, still is. */
+    /** Returns null unless this node has a valid record of a member, or has refused the stored one at its start. */
+    @Nullable
+    Admission admission(GlobalId id);
+
+    /**
+     * Returns whether a node is no longer admitted. One that has failed or left, or was forgotten, still is. Only
+     * {@link KnownSources#isRemoved} knows of an expiry before this run.
+     */
     boolean isRemoved(GlobalId id);
 
     /** Returns whether a rule's audience includes a source. Its earlier name counts if its record is gone. */

@@ -60,6 +60,17 @@ final class Fleet implements AutoCloseable {
         /** Raising this replaces the node's direct connections, and loses what is on them. */
         int reconnections;
 
+        /** The true time at which the node's certificate ends. */
+        long expiryNanos = Long.MAX_VALUE;
+
+        /** The members whose records the node holds, also when it is stopped, each with the end of its certificate. */
+        final Map<Member, Long> records = new HashMap<>();
+
+        /** The members whose records had expired when this run began, and those that have expired in it. */
+        private final Set<Member> refused = new HashSet<>();
+
+        private final Set<Member> dropped = new HashSet<>();
+
         long uplinkBitsPerSecond = Long.MAX_VALUE;
         long sentBytes;
         int receivedEntries;
@@ -87,12 +98,44 @@ final class Fleet implements AutoCloseable {
             next = 0;
             members.clear();
             heardNanos.clear();
+            dropped.clear();
+            refused.clear();
+            discardExpired(refused);
             for (Member other : nodes) {
                 other.received.put(this, 0);
                 received.put(other, other.sent.size());
             }
             up = true;
             start(directory, limits, 32 << 20, rules);
+        }
+
+        private void discardExpired(Set<Member> discarded) {
+            records.forEach((other, expiry) -> {
+                if (expiry < nanos) {
+                    discarded.add(other);
+                    heardNanos.remove(other);
+                }
+            });
+            records.keySet().removeAll(discarded);
+        }
+
+        @Override
+        public Admission admission(GlobalId member) {
+            Member other = nodes.stream()
+                    .filter(node -> node.id.low() == member.low())
+                    .findAny()
+                    .orElse(null);
+            Long expiry = other == this ? Long.valueOf(expiryNanos) : records.get(other);
+            if (expiry == null || expiry < nanos) {
+                return refused.contains(other) ? Admission.ended(claimedName(member)) : null;
+            }
+            long untilMillis = expiry == Long.MAX_VALUE ? expiry : wallMillis + expiry / 1_000_000;
+            return new Admission(claimedName(member), untilMillis, runs.getOrDefault(other, 0L));
+        }
+
+        @Override
+        public boolean isRemoved(GlobalId member) {
+            return super.isRemoved(member) || dropped.stream().anyMatch(other -> other.id.equals(member));
         }
 
         @Override
@@ -214,7 +257,10 @@ final class Fleet implements AutoCloseable {
         }
 
         private boolean reaches(Member other) {
-            return up && other.up && !cut && !other.cut && !removed.contains(other.id) && !other.removed.contains(id);
+            boolean admitted = !removed.contains(other.id)
+                    && !other.removed.contains(id)
+                    && nanos <= Math.min(expiryNanos, other.expiryNanos);
+            return up && other.up && !cut && !other.cut && admitted;
         }
 
         /** Queues bytes on the uplink, and returns when they will have left it. */
@@ -329,11 +375,15 @@ final class Fleet implements AutoCloseable {
         }
 
         private void tick() {
+            discardExpired(dropped);
             for (Member other : nodes) {
                 if (other != this && reaches(other)) {
                     heardNanos.put(other, nanos);
                     runs.put(other, other.run);
                     left.remove(other);
+                    records.put(other, other.expiryNanos);
+                    refused.remove(other);
+                    dropped.remove(other);
                 }
                 if (heardNanos.containsKey(other) && !removed.contains(other.id)) {
                     long run = runs.get(other);

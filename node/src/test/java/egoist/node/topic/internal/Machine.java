@@ -232,6 +232,11 @@ class Machine implements Surroundings, Store.Host, DirectLinks {
     }
 
     @Override
+    public Admission admission(GlobalId member) {
+        return new Admission(claimedName(member), Long.MAX_VALUE, 0);
+    }
+
+    @Override
     public boolean isRemoved(GlobalId member) {
         return removed.contains(member);
     }

@@ -120,6 +120,15 @@ public final class Contents {
         return item;
     }
 
+    /** Returns the facts whose keys are a prefix and a member's id. */
+    public <T> Map<GlobalId, T> factsOfMembers(String prefix, Parser<T> parser, T empty) {
+        Map<GlobalId, T> found = new HashMap<>();
+        facts.keySet().stream()
+                .filter(key -> key.matches(prefix + "[0-9a-f]{32}"))
+                .forEach(key -> found.put(GlobalId.parse(key.substring(prefix.length())), fact(key, parser, empty)));
+        return found;
+    }
+
     /** Returns a fact, or an empty one if it is absent or damaged. */
     public <T> T fact(String key, Parser<T> parser, T empty) {
         try {

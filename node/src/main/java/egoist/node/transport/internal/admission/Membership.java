@@ -63,6 +63,12 @@ public final class Membership {
         return record != null && refusal(record) == null;
     }
 
+    /** Returns when a node's record ceases to prove membership, or null if this node holds no valid one. */
+    public @Nullable Instant admittedUntil(GlobalId id) {
+        Verdict verdict = isMember(id) ? verdicts.get(id) : null;
+        return verdict == null ? null : verdict.validity.until();
+    }
+
     /**
      * Returns whether a node that has connected through a relay is admitted. The relay's own check proves nothing,
      * because it may hold other keys or an older list, but the relay can supply a record that has not arrived yet.

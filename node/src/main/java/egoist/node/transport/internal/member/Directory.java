@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -20,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.BiConsumer;
@@ -50,6 +52,10 @@ public final class Directory implements IdMap {
     /** The former members, for display only: {@code Membership} decides on admission. */
     @GuardedBy("this")
     private final Set<GlobalId> dropped = new HashSet<>();
+
+    /** The names in the stored records that {@link #load} has found invalid. */
+    @GuardedBy("this")
+    private final Map<GlobalId, String> refusedNames = new HashMap<>();
 
     @GuardedBy("this")
     private final Map<GlobalId, Integer> locals = new HashMap<>();
@@ -289,6 +295,7 @@ public final class Directory implements IdMap {
             }
             records.put(node.id(), node);
             dropped.remove(node.id());
+            refusedNames.remove(node.id());
             changed = true;
             listener = renewed;
         }
@@ -312,6 +319,11 @@ public final class Directory implements IdMap {
     /** Returns whether a node's record was dropped, and no valid one has arrived since. */
     public synchronized boolean wasDropped(GlobalId id) {
         return dropped.contains(id);
+    }
+
+    /** Returns the name in a node's stored record, if that was invalid at the start and no valid one has arrived since. */
+    public synchronized Optional<String> refusedName(GlobalId id) {
+        return Optional.ofNullable(refusedNames.get(id));
     }
 
     /** Returns the records of all other nodes, in no particular order. */
@@ -369,7 +381,20 @@ public final class Directory implements IdMap {
         try {
             return !holds(record) && accept(verifier.check(record, nowMicros));
         } catch (NodeRecords.BadRecord e) {
+            noteRefusal(record, verifier.credentials().now());
             return false; // the record is expired, denied, or from another overlay
+        }
+    }
+
+    private synchronized void noteRefusal(SignedRecord signed, Instant now) {
+        try {
+            NodeRecord record = NodeRecord.parseFrom(signed.getPayload());
+            // A record that seems to be from the future is refused only until this machine's clock is set.
+            if (record.getIssuedMicros() / 1000 <= now.toEpochMilli()) {
+                refusedNames.put(GlobalId.ofKey(record.getPublicKey().toByteArray()), record.getName());
+            }
+        } catch (com.google.protobuf.InvalidProtocolBufferException e) {
+            // A damaged record names no member.
         }
     }
 }

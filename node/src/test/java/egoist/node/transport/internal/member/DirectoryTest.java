@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import egoist.node.Endpoint;
+import egoist.node.identity.CertificateAuthority;
+import egoist.node.identity.Credentials;
+import egoist.node.identity.DenyList;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.Identity;
 import egoist.node.wire.SignedRecord;
@@ -17,9 +20,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -62,6 +68,28 @@ class DirectoryTest {
         assertSame(known.certifiedName(id(2)), known.certifiedName(id(2)));
         known.accept(certified("second", 2));
         assertEquals("second", known.certifiedName(id(2)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-2, 0, 2})
+    void aStoredRecordCountsAsRefusedIfItHasExpiredButNotIfTheClockIsBehind(int days) throws Exception {
+        CertificateAuthority authority = CertificateAuthority.create("test", Duration.ofDays(30));
+        Credentials credentials = Credentials.certified(
+                authority.issue("guest", Duration.ofDays(1)), authority.certificate(), DenyList.empty());
+        Instant issued = Instant.now();
+        long micros = issued.toEpochMilli() * 1000;
+        KnownNode guest =
+                new NodeRecords(credentials, "test", null).own(new byte[32], node(2).endpoints(), false, micros);
+        Directory before = new Directory(node(1), 3);
+        before.accept(guest);
+        before.save(directory.resolve("nodes"));
+
+        Directory after = new Directory(node(1), 3);
+        NodeRecords later = new NodeRecords(credentials.at(() -> issued.plus(Duration.ofDays(days))), "test", null);
+        assertEquals(days == 0 ? 1 : 0, after.load(directory.resolve("nodes"), later, micros));
+        assertEquals(days > 0 ? Optional.of("guest") : Optional.empty(), after.refusedName(guest.id()));
+        after.accept(guest);
+        assertEquals(Optional.empty(), after.refusedName(guest.id()));
     }
 
     @Test

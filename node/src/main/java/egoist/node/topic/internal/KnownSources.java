@@ -1,0 +1,157 @@
+package egoist.node.topic.internal;
+
+import com.google.protobuf.ByteString;
+import egoist.node.identity.GlobalId;
+import egoist.node.internal.NameMatching;
+import egoist.node.stream.rule.Audience;
+import egoist.node.topic.internal.Surroundings.Admission;
+import egoist.node.topic.internal.Surroundings.Standing;
+import egoist.node.topic.internal.message.DurableWire.SavedSource;
+import egoist.node.topic.internal.message.MessageClock;
+import egoist.node.topic.internal.store.Contents;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Remembers, also across restarts, every member that may hold durable messages for this node. The list of members cannot serve for
+ * that: it forgets absent members, and a node that starts discards the records whose certificates have expired. Guarded by
+ * {@link Deliveries}.
+ */
+final class KnownSources {
+    private static final String KEY = "sources/";
+
+    /** After a start, the members get this long to appear, or to show a certificate that was renewed meanwhile. */
+    private static final int STARTING_SECONDS = 30;
+
+    private final RunHistory runs;
+    private final MessageClock clock;
+    private final Surroundings surroundings;
+    private final BiConsumer<String, ByteString> facts;
+    private final Map<GlobalId, SavedSource> sources = new HashMap<>();
+    private final Set<GlobalId> expired = new HashSet<>();
+    private long admittedSeconds;
+
+    /** @param facts takes what the store must remember */
+    KnownSources(RunHistory runs, MessageClock clock, Surroundings surroundings, BiConsumer<String, ByteString> facts) {
+        this.runs = runs;
+        this.clock = clock;
+        this.surroundings = surroundings;
+        this.facts = facts;
+    }
+
+    /** Must follow {@link RunHistory#load}, which knows the members that version 0.15 or an earlier one has met. */
+    void load(Contents contents) {
+        contents.factsOfMembers(KEY, SavedSource.parser(), SavedSource.getDefaultInstance())
+                .forEach(sources::putIfAbsent);
+        Set<GlobalId> unsaved = new HashSet<>(runs.members());
+        unsaved.addAll(contents.positions.keySet());
+        unsaved.removeAll(sources.keySet());
+        unsaved.remove(surroundings.self());
+        unsaved.forEach(id -> ended(id, false));
+    }
+
+    Set<GlobalId> ids() {
+        return sources.keySet();
+    }
+
+    SavedSource get(GlobalId id) {
+        return sources.getOrDefault(id, SavedSource.getDefaultInstance());
+    }
+
+    void change(GlobalId id, Consumer<SavedSource.Builder> change) {
+        SavedSource.Builder builder = sources.containsKey(id)
+                ? get(id).toBuilder()
+                : SavedSource.newBuilder().setEndedRun(0);
+        change.accept(builder);
+        SavedSource next = builder.build();
+        if (!next.equals(sources.put(id, next))) {
+            facts.accept(KEY + id, next.toByteString());
+        }
+    }
+
+    /** Notes that a member has gone, and whether this node has all of its messages. */
+    void ended(GlobalId id, boolean complete) {
+        Admission admission = surroundings.admission(id);
+        change(id, source -> {
+            source.setCompleteMillis(complete ? clock.stamp() : 0).setEndedRun(0);
+            if (admission != null) {
+                source.setName(admission.name()).setEndedRun(admission.run());
+            }
+        });
+    }
+
+    /** Notes that this node may lack a message of a member. */
+    void missed(GlobalId id) {
+        if (get(id).getCompleteMillis() != 0) {
+            change(id, SavedSource.Builder::clearCompleteMillis);
+        }
+    }
+
+    /**
+     * Must be called once a second, after {@link #ended}.
+     *
+     * @param hasEarlierSessions whether any session wants the messages from before this run
+     */
+    void poll(Map<GlobalId, Standing> members, boolean hasEarlierSessions) {
+        // If this node's own certificate is invalid too, its clock may be the cause.
+        Admission own = surroundings.admission(surroundings.self());
+        admittedSeconds = own != null && own.isValid() ? admittedSeconds + 1 : 0;
+        expired.clear();
+        Set<GlobalId> ids = new HashSet<>(members.keySet());
+        ids.addAll(sources.keySet());
+        for (GlobalId id : ids) {
+            change(id, source -> {
+                readRecord(id, source);
+                if (members.getOrDefault(id, Standing.ABSENT).alive()) {
+                    source.clearEndedRun().clearCompleteMillis().clearRanUnseen();
+                } else if (!source.hasEndedRun() && (hasStarted() || expired.contains(id))) {
+                    Admission admission = surroundings.admission(id);
+                    source.setEndedRun(admission == null ? 0 : admission.run())
+                            .setRanUnseen(source.getRanUnseen() || hasEarlierSessions);
+                }
+            });
+        }
+    }
+
+    private void readRecord(GlobalId id, SavedSource.Builder source) {
+        Admission admission = surroundings.admission(id);
+        long untilMillis = source.getAdmittedUntilMillis();
+        if (admission == null ? untilMillis != 0 && untilMillis < clock.wallMillis() : !admission.isValid()) {
+            expired.add(id);
+        }
+        if (admission == null) {
+            return;
+        }
+        if (untilMillis != 0 && admission.untilMillis() > untilMillis) {
+            runs.sawRemoved(id, false); // it was renewed, so its next expiry needs a gap of its own
+        }
+        if (admission.run() != 0 && admission.run() != source.getEndedRun()) {
+            source.clearEndedRun().clearCompleteMillis(); // it has run again meanwhile
+        }
+        source.setName(admission.name()).setAdmittedUntilMillis(admission.untilMillis());
+    }
+
+    /** Returns whether the members have had the time to show that they are running. */
+    boolean hasStarted() {
+        return admittedSeconds > STARTING_SECONDS;
+    }
+
+    /** Returns whether a member is no longer admitted, even if that has happened while this node was stopped. */
+    boolean isRemoved(GlobalId id) {
+        return (hasStarted() && expired.contains(id)) || surroundings.isRemoved(id);
+    }
+
+    /**
+     * Returns whether an audience may mean a member, whose name may be unknown. Unlike {@link Surroundings#admits}, this never
+     * assigns a free name to the member.
+     */
+    boolean mayBeIn(Audience audience, GlobalId id) {
+        String name = get(id).getName();
+        return audience.admits(
+                word -> name.isEmpty() || NameMatching.same(word, name) || NameMatching.isPrefix(word, id.toString()));
+    }
+}
