@@ -358,6 +358,16 @@ public final class Node implements NodeView, AutoCloseable {
     }
 
     /**
+     * Lets the policies that have failed their trials be tried again.
+     *
+     * @hidden
+     */
+    @Internal
+    public void forgetRefusedPolicies() {
+        policyChange.forgetRefusals();
+    }
+
+    /**
      * Returns the store of deployments. The node only passes them on; the caller of {@link #startOn} follows them.
      *
      * @hidden

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Gives a running peer another policy and k, after a trial in which that policy has chosen links that are not opened. No
- * call can end a Java policy's loop, so a refusal stands until the settings or the program change. Thread-safe.
+ * call can end a Java policy's loop, so a refusal stands until the settings or the program change, or the operator reloads. Thread-safe.
  */
 final class PolicyChange {
     /** The time after which the status reports that a policy hangs. */
@@ -76,6 +76,11 @@ final class PolicyChange {
         }
         trials.put(recipe.policy(), new Trial(recipe, result));
         return result;
+    }
+
+    /** Lets the refused policies have another trial, because the cause may be gone. One that still hangs gets none. */
+    synchronized void forgetRefusals() {
+        trials.values().removeIf(trial -> trial.result.isCompletedExceptionally());
     }
 
     /**

@@ -236,7 +236,9 @@ public final class Reload implements Orders {
         }
     }
 
+    /** Unlike the automatic retries, an operator's reload also tries a policy that was refused. */
     private synchronized CompletableFuture<?> trial(NodeConfig next) {
+        node.forgetRefusedPolicies();
         return detached ? CompletableFuture.completedFuture(null) : policy.trial(next);
     }
 

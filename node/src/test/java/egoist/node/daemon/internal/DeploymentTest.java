@@ -283,7 +283,7 @@ class DeploymentTest {
     }
 
     @Test
-    void aRefusedPolicyIsTriedOnceAndHoldsUpNothing() throws Exception {
+    void aRefusedPolicyIsTriedOncePerReloadAndHoldsUpNothing() throws Exception {
         join("late", found());
         Path calls = directory.resolve("calls");
         Path release = directory.resolve("release");
@@ -294,8 +294,9 @@ class DeploymentTest {
         writePolicy("late", count + "throw new IllegalStateException(\"a slip\");");
         at("late", "reload").has("a slip");
         awaitRetries();
-        at("late", "reload").has("a slip");
         assertEquals("x", Files.readString(calls));
+        at("late", "reload").has("a slip");
+        assertEquals("xx", Files.readString(calls));
 
         String loop =
                 "while (java.nio.file.Files.notExists(%s)) { try { Thread.sleep(50); } catch (InterruptedException e) {} }"
@@ -303,18 +304,35 @@ class DeploymentTest {
         String choice = "return Wiring.of(problem.linkable()[0]);";
         writePolicy("late", count + loop + choice); // the node retries by itself
         try {
-            Await.until("the second trial", () -> Files.size(calls) == 2, () -> at("late", "status"));
+            Await.until("the second trial", () -> Files.size(calls) == 3, () -> at("late", "status"));
             int before = polls.get();
             await("late", "status", "trial of Mine.java has not returned");
             assertTrue(polls.get() > before + 3, "the periodic work goes on during the trial");
+            at("late", "reload").has("earlier trial of Mine.java still runs");
             writePolicy("late", count + choice);
             at("late", "reload").has("earlier trial of Mine.java still runs");
             deploy("--k=2").ends(0).has("switched: late, server\n");
-            assertEquals("xx", Files.readString(calls));
+            assertEquals("xxx", Files.readString(calls));
         } finally {
             Files.createFile(release);
         }
         await("late", "status", text -> text.contains("Mine.java on delay") && !text.contains("has not returned"));
+    }
+
+    @Test
+    void aReloadAcceptsARefusedPolicyOnceItsFileExists() throws Exception {
+        join("late", found());
+        Path data = directory.resolve("data");
+        edit("late", "policy", "Mine.java");
+        writePolicy(
+                "late",
+                "if (java.nio.file.Files.notExists(%s)) { throw new IllegalStateException(\"no data\"); }"
+                                .formatted(source(data))
+                        + "return Wiring.of(problem.linkable()[0]);");
+        at("late", "reload").has("no data");
+        Files.createFile(data);
+        at("late", "reload").ends(0);
+        at("late", "status").has("Mine.java on delay");
     }
 
     private static String source(Path file) {
