@@ -132,7 +132,8 @@ final class SnapshotKeeper {
     /** Lets the transport find unused local ids and paths of links in the snapshots, without ever waiting for one. */
     void serveTransport(String metric) {
         transport.reuse(this::isUnknown);
-        transport.searchPathsWith(new LatestLinks(() -> latest, metric)::relaysTo);
+        LatestLinks links = new LatestLinks(() -> latest, metric);
+        transport.searchPathsWith(links::relaysTo, () -> links.get().firstRelays());
     }
 
     LocalHealth localHealth(PeerDriver driver) {

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ final class DistantMembers {
     private final LongSupplier nanoClock;
     private final Map<GlobalId, Path> paths = new ConcurrentHashMap<>();
     private volatile BiFunction<GlobalId, Predicate<GlobalId>, List<GlobalId>> search = (member, usable) -> List.of();
+    private volatile Supplier<Map<GlobalId, GlobalId>> firstRelays = Map::of;
     private volatile long refreshedNanos;
 
     private record Path(List<GlobalId> relays, long foundNanos) {}
@@ -46,9 +48,11 @@ final class DistantMembers {
         this.refreshedNanos = nanoClock.getAsLong();
     }
 
-    /** Sets the search for the relays to a member, whose path has only members that pass a test. */
-    void searchWith(BiFunction<GlobalId, Predicate<GlobalId>, List<GlobalId>> relays) {
+    /** Sets the searches that {@link NodeTransport#searchPathsWith} describes. */
+    void searchWith(
+            BiFunction<GlobalId, Predicate<GlobalId>, List<GlobalId>> relays, Supplier<Map<GlobalId, GlobalId>> first) {
         search = relays;
+        firstRelays = first;
     }
 
     /** Returns the relays for a frame to a member; empty if the frame should take a connection of its own. */
@@ -84,14 +88,15 @@ final class DistantMembers {
             return;
         }
         refreshedNanos = now;
+        List<KnownNode> distant = directory.others().stream()
+                .filter(node -> !isConnected(node) && isOutOfReach.test(node))
+                .toList();
+        Map<GlobalId, GlobalId> first = distant.isEmpty() ? Map.of() : firstRelays.get();
         Map<GlobalId, List<KnownNode>> behind = new HashMap<>();
-        for (KnownNode node : directory.others()) {
-            if (!isConnected(node) && isOutOfReach.test(node)) {
-                search.apply(node.id(), member -> true).stream()
-                        .findFirst()
-                        .filter(this::routesFrames)
-                        .ifPresent(next -> behind.computeIfAbsent(next, key -> new ArrayList<>())
-                                .add(node));
+        for (KnownNode node : distant) {
+            GlobalId next = first.get(node.id());
+            if (next != null && routesFrames(next)) {
+                behind.computeIfAbsent(next, key -> new ArrayList<>()).add(node);
             }
         }
         behind.forEach((next, nodes) -> {

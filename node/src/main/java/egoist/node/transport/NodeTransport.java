@@ -53,9 +53,11 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -270,9 +272,16 @@ public class NodeTransport implements AutoCloseable {
                 || pinger.steadyRoundTripMicros(context.directory().local(node.id())) < 0;
     }
 
-    /** Sets the search for the relays on a path of links to a member, which has only members that pass a test. */
-    public void searchPathsWith(BiFunction<GlobalId, Predicate<GlobalId>, List<GlobalId>> search) {
-        distant.searchWith(search);
+    /**
+     * Sets the searches for paths of links.
+     *
+     * @param search finds the relays to a member, on a path that has only members that pass a test
+     * @param firstRelays finds the first relay of the path to every member
+     */
+    public void searchPathsWith(
+            BiFunction<GlobalId, Predicate<GlobalId>, List<GlobalId>> search,
+            Supplier<Map<GlobalId, GlobalId>> firstRelays) {
+        distant.searchWith(search, firstRelays);
     }
 
     /** Returns whether a request to a member takes a path of links, on which a relay may drop it. */

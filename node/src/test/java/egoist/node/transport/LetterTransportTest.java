@@ -2,6 +2,7 @@ package egoist.node.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
@@ -12,7 +13,9 @@ import egoist.node.wire.RelayedLetter;
 import egoist.protocol.message.Letter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -92,7 +95,7 @@ class LetterTransportTest {
     private LetterTransport routing(CallRig.Member... relays) {
         List<GlobalId> ids = Stream.of(relays).map(relay -> relay.id).toList();
         DistantMembers distant = distant(laptop);
-        distant.searchWith((member, usable) -> ids.stream().allMatch(usable) ? ids : List.of());
+        distant.searchWith((member, usable) -> ids.stream().allMatch(usable) ? ids : List.of(), Map::of);
         return transport(laptop, distant);
     }
 
@@ -138,11 +141,16 @@ class LetterTransportTest {
     @Test
     void theFirstRelayIsAskedForLaterRecordsOfDistantMembers() {
         DistantMembers distant = distant(laptop);
-        distant.searchWith((member, usable) -> List.of(via.id));
+        AtomicInteger searches = new AtomicInteger();
+        distant.searchWith((member, usable) -> fail("a search for a single member"), () -> {
+            searches.incrementAndGet();
+            return Map.of(nas.id, via.id);
+        });
         for (int second = 0; second < 20; second++) {
             rig.advanceSeconds(1);
             distant.poll();
         }
+        assertEquals(1, searches.get());
         RecordRequest expected = RecordRequest.newBuilder()
                 .addIds(ByteString.copyFrom(nas.id.bytes()))
                 .addHeldMicros(nas.self().issuedMicros())

@@ -103,6 +103,20 @@ public final class LinkGraph {
 
     /** Returns the relays of the best path from this node to a member, or empty if there is no path. */
     public Optional<List<GlobalId>> relaysTo(GlobalId exit, Penalties penalties) {
+        return Optional.ofNullable(search(exit, penalties).get(exit)).map(LinkGraph::relays);
+    }
+
+    /** Returns the first relay of the best path to each member whose path has any. One search serves all members. */
+    public Map<GlobalId, GlobalId> firstRelays() {
+        Map<GlobalId, GlobalId> first = new HashMap<>();
+        search(self, (from, to, relays) -> 0)
+                .forEach((member, last) ->
+                        relays(last).stream().findFirst().ifPresent(relay -> first.put(member, relay)));
+        return first;
+    }
+
+    /** Returns the ends of the best paths, none of which leads through {@code exit}. */
+    private Map<GlobalId, Label> search(GlobalId exit, Penalties penalties) {
         Map<GlobalId, Label> best = new HashMap<>(Map.of(self, new Label(self, null, 0, algebra.empty())));
         List<Label> improved = List.copyOf(best.values());
         for (int relays = 0; relays <= PathRequest.MAX_RELAYS && !improved.isEmpty(); relays++) {
@@ -119,7 +133,7 @@ public final class LinkGraph {
             next.remove(exit);
             improved = List.copyOf(next.values());
         }
-        return Optional.ofNullable(best.get(exit)).map(LinkGraph::relays);
+        return best;
     }
 
     private @Nullable Label extend(Label from, GlobalId to, long penalty) {

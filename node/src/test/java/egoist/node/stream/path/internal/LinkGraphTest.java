@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.node.identity.GlobalId;
 import egoist.protocol.metric.PathAlgebra;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -77,6 +79,31 @@ class LinkGraphTest {
         return IntStream.range(1, members.size())
                 .mapToDouble(i -> graph.getEdgeWeight(graph.getEdge(members.get(i - 1), members.get(i))))
                 .sum();
+    }
+
+    @Test
+    void oneSearchFindsTheFirstRelayOfEverySingleSearch() {
+        Random random = new Random(2);
+        int relayed = 0;
+        for (int round = 0; round < 200; round++) {
+            int members = 3 + random.nextInt(30);
+            List<int[]> links = chain(members - 1); // it may exceed the limit on relays, and leaves one member out
+            for (int more = random.nextInt(members); more > 0; more--) {
+                links.add(new int[] {1 + random.nextInt(members), 2 + random.nextInt(members - 1), random.nextInt(5)});
+            }
+            links.removeIf(link -> link[0] == link[1]);
+            LinkGraph graph =
+                    LinkGraphs.of(round % 2 == 0 ? PathAlgebra.ADDITIVE : PathAlgebra.BOTTLENECK, members, links);
+            Map<GlobalId, GlobalId> expected = new HashMap<>();
+            IntStream.rangeClosed(2, members)
+                    .mapToObj(LinkGraphs::id)
+                    .forEach(member -> graph.relaysTo(member, NONE)
+                            .flatMap(relays -> relays.stream().findFirst())
+                            .ifPresent(relay -> expected.put(member, relay)));
+            assertEquals(expected, graph.firstRelays(), "round " + round);
+            relayed += expected.size();
+        }
+        assertTrue(relayed > 2000, relayed + " paths");
     }
 
     @Test
