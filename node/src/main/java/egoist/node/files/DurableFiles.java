@@ -8,9 +8,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
@@ -60,13 +57,10 @@ public final class DurableFiles {
             Files.deleteIfExists(fresh); // a killed process may have left a temporary file with other permissions
             AtomicFiles.replace(target, fresh, () -> {
                 try (FileChannel channel = create(fresh, readers)) {
+                    if (hasModes(fresh)) {
+                        FileAccess.grant(fresh, target, readers);
+                    }
                     AtomicFiles.writeAndForce(channel, contents, true);
-                }
-                if (readers == Readers.EVERYONE && hasModes(fresh)) {
-                    letAllRead(fresh);
-                }
-                if (Files.exists(target)) {
-                    inherit(target, fresh, readers);
                 }
             });
         } catch (FileSystemException e) {
@@ -82,50 +76,13 @@ public final class DurableFiles {
 
     private static FileChannel create(Path file, Readers readers) throws IOException {
         Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        if (readers == Readers.EVERYONE || !hasModes(file)) {
-            return FileChannel.open(file, options);
-        }
-        FileAttribute<?> ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-        return FileChannel.open(file, options, ownerOnly);
+        return hasModes(file)
+                ? FileChannel.open(file, options, PosixFilePermissions.asFileAttribute(FileAccess.mode(readers)))
+                : FileChannel.open(file, options);
     }
 
     private static boolean hasModes(Path file) {
         return file.getFileSystem().supportedFileAttributeViews().contains("posix");
-    }
-
-    /** Overrides the umask, which applies to the permissions that a file is created with. */
-    private static void letAllRead(Path file) throws IOException {
-        try {
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-        } catch (FileSystemException e) {
-            // Some file systems, such as FAT, give all files one mode.
-        }
-    }
-
-    /**
-     * Copies the owner and group of the replaced file. Otherwise a command run as root would leave a file that the
-     * node's user cannot read.
-     */
-    private static void inherit(Path before, Path fresh, Readers readers) throws IOException {
-        PosixFileAttributeView view = Files.getFileAttributeView(fresh, PosixFileAttributeView.class);
-        if (view == null) {
-            return;
-        }
-        PosixFileAttributes old = Files.readAttributes(before, PosixFileAttributes.class);
-        try {
-            if (!old.owner().equals(view.getOwner())) {
-                view.setOwner(old.owner());
-            }
-            if (!old.group().equals(view.readAttributes().group())) {
-                view.setGroup(old.group());
-            }
-        } catch (FileSystemException e) {
-            return; // Only root may change a file's owner, so the new file stays owned by the user who wrote it.
-        }
-        String permissions = PosixFilePermissions.toString(old.permissions());
-        if (readers == Readers.OWNER && permissions.matches("...r..---")) {
-            view.setPermissions(PosixFilePermissions.fromString("rw-r-----"));
-        }
     }
 
     /** Syncs the directory, so that the rename is durable. Does nothing on systems that cannot open a directory. */

@@ -2,8 +2,12 @@ package egoist.node.files;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +15,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DurableFilesTest {
     private static final byte[] TEXT = "secret\n".getBytes(StandardCharsets.US_ASCII);
@@ -49,6 +55,43 @@ class DurableFilesTest {
         DurableFiles.write(link, TEXT, DurableFiles.Readers.EVERYONE);
         assertTrue(Files.isSymbolicLink(link));
         assertEquals("secret\n", Files.readString(real));
+    }
+
+    @Test
+    @SuppressWarnings("try") // the file must be open
+    void aPublicFileIsReadableByAllWhateverTheUmask() throws Exception {
+        Path fresh = privateFile("ca.crt.new");
+        try (FileChannel open = FileChannel.open(fresh)) {
+            FileAccess.grant(fresh, directory.resolve("ca.crt"), DurableFiles.Readers.EVERYONE);
+        }
+        assertEquals("rw-r--r--", permissions(fresh));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"symbolic link, EVERYONE", "symbolic link, OWNER", "hard link, EVERYONE", "hard link, OWNER"})
+    @SuppressWarnings("try") // the file must be open
+    void aFileThatTakesThePlaceOfTheNewOneKeepsItsMode(String kind, DurableFiles.Readers readers) throws Exception {
+        assumeTrue(
+                kind.equals("symbolic link") || Files.exists(Path.of("/proc/self/fd")), "only Linux names open files");
+        Path secret = privateFile("secret");
+        Path replaced =
+                Files.setPosixFilePermissions(privateFile("list"), PosixFilePermissions.fromString("rw-r-----"));
+        Path fresh = privateFile("list.new");
+        try (FileChannel open = FileChannel.open(fresh)) {
+            Files.delete(fresh);
+            if (kind.equals("symbolic link")) {
+                Files.createSymbolicLink(fresh, secret);
+            } else {
+                Files.createLink(fresh, secret);
+            }
+            assertThrows(IOException.class, () -> FileAccess.grant(fresh, replaced, readers));
+        }
+        assertEquals("rw-------", permissions(secret));
+    }
+
+    private Path privateFile(String name) throws IOException {
+        return Files.setPosixFilePermissions(
+                Files.createFile(directory.resolve(name)), PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test
