@@ -15,6 +15,7 @@ import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.NodeFormat;
 import egoist.node.config.internal.ConfigSource;
+import egoist.node.demo.internal.TrialFolder;
 import egoist.node.doctor.internal.SecurityNotes;
 import egoist.node.http.Token;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -98,11 +100,38 @@ final class ClientOptions {
         if (tokenFile != null && address != null) {
             return () -> new ApiAccess(address, authorization(tokenFile), timeout);
         }
-        LocalNode node = tokenFile == null ? localNode() : localNode().withToken(tokenFile, file.named() != null);
+        LocalNode node = tokenFile == null
+                ? trialNode(address).orElseGet(this::localNode)
+                : localNode().withToken(tokenFile, file.named() != null);
         return () -> {
             String authorization = authorization(node.tokenFile());
             return new ApiAccess(node.addressForToken(address), authorization, timeout);
         };
+    }
+
+    /**
+     * Returns the node of the trial overlay that was started in this folder, if the command is about it. Unless the address is the
+     * trial's, a real node of this folder or environment has precedence.
+     */
+    private Optional<LocalNode> trialNode(@Nullable Endpoint address) {
+        List<LocalNode> trials = TrialFolder.runningFrom(Path.of(".")).stream()
+                .map(trial -> LocalNode.of(trial.config(), true))
+                .filter(trial -> address == null || trial.address().resolve().equals(address.resolve()))
+                .toList();
+        if (trials.isEmpty()
+                || file.isGiven()
+                || (address == null
+                        && (source() != null
+                                || NodePresence.isRunning(localNode().dataDirectory())))) {
+            return Optional.empty();
+        }
+        if (trials.size() > 1) {
+            throw new UserError("this folder has several trial overlays, so add one of:"
+                    + trials.stream()
+                            .map(trial -> "\n  --api " + trial.address())
+                            .collect(Collectors.joining()));
+        }
+        return Optional.of(trials.get(0));
     }
 
     private static String authorization(Path tokenFile) {

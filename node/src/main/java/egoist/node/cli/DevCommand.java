@@ -210,7 +210,8 @@ public final class DevCommand implements Callable<Integer> {
             out.println("  messages  " + messages.text());
             out.println("  files     " + folder.path());
             String apiOption = api.port() == NodeFormat.API_PORT && !hasRealNode() ? "" : " --api " + address;
-            suggest(out, apiOption, trialOption, " --token-file " + ConfigSource.word(token));
+            String tokenOption = trialOption.isEmpty() ? "" : " --token-file " + ConfigSource.word(token);
+            suggest(out, apiOption, trialOption, tokenOption);
             WarmUp warmUp = trial.warmUp();
             for (long second = 0; (seconds <= 0 || second < seconds) && !ended.await(1, TimeUnit.SECONDS); second++) {
                 trial.poll(out, revived -> {

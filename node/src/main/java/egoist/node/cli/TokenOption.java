@@ -16,7 +16,8 @@ final class TokenOption {
             names = "--token-file",
             paramLabel = "FILE",
             description = "File with the node's API token: api.token in its data directory (default:"
-                    + " $EGOIST_API_TOKEN_FILE, else that of the configured node).")
+                    + " $EGOIST_API_TOKEN_FILE, else that of the configured node, or of the trial overlay that was"
+                    + " started in this folder).")
     private @Nullable Path tokenFile;
 
     /** Sends an authorised POST request to an API path of a node, and returns the response. */

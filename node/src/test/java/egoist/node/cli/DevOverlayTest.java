@@ -6,13 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.node.Await;
 import egoist.node.ClassPath;
 import egoist.node.client.internal.NodeExitCodes;
+import egoist.node.demo.internal.DevMessages;
 import egoist.node.demo.internal.TrialFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,6 +74,42 @@ class DevOverlayTest {
         try (Stream<Path> files = Files.list(here)) {
             assertEquals(List.of(here.resolve("node.yaml")), files.toList());
         }
+    }
+
+    @Test
+    void commandsFindTheTokenOfATrialInItsFolder() throws Exception {
+        List<Process> trials = new ArrayList<>();
+        try {
+            String api = startTrial(trials);
+            assertOutput(0, "", runHere("publish", DevMessages.TOPIC, "hello", "--retain"));
+            assertOutput(0, "hello", runHere("subscribe", DevMessages.TOPIC, "--count=1"));
+
+            String second = startTrial(trials);
+            assertOutput(2, "--api " + second, runHere("leave"));
+            Files.writeString(here.resolve("node.yaml"), "name: real\n");
+            assertOutput(2, "egoist-data", runHere("leave"));
+            assertOutput(0, "leaving", runHere("leave", "--api=" + second));
+            Await.until("the end of the second trial", () -> !trials.get(1).isAlive(), () -> second);
+            assertOutput(0, "hello", runHere("subscribe", DevMessages.TOPIC, "--count=1", "--api=" + api));
+        } finally {
+            for (Process trial : trials) {
+                trial.destroy();
+                trial.waitFor();
+            }
+        }
+    }
+
+    /** Returns the address of a new trial's API. */
+    private String startTrial(List<Process> started) throws Exception {
+        Path log = logs.resolve("dev" + started.size() + ".log");
+        Process dev = process("dev", "--nodes=3", "--api-port=0", "--for=900")
+                .redirectOutput(log.toFile())
+                .start();
+        started.add(dev);
+        Await.until("the start", () -> Files.readString(log).contains("Ctrl-C") || !dev.isAlive(), () -> log);
+        Matcher api = Pattern.compile("leave --api (\\S+)").matcher(Files.readString(log));
+        assertTrue(api.find(), Files.readString(log));
+        return api.group(1);
     }
 
     @Test

@@ -31,7 +31,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Tests the files that {@code egoist node measurements} writes, and the command against a real overlay. */
 @Tag("slow")
 class MeasurementsCommandTest {
-    private static final Pattern PLACES = Pattern.compile("--api (127\\.0\\.0\\.1:[0-9]+) --token-file (\\S+)");
+    private static final Pattern PLACES =
+            Pattern.compile("(?s)files +(?<files>\\S+).*leave --api (?<api>127\\.0\\.0\\.1:[0-9]+)");
 
     @TempDir
     private Path folder;
@@ -131,7 +132,7 @@ class MeasurementsCommandTest {
             Thread.sleep(50);
             places = PLACES.matcher(said.toString());
         }
-        String api = places.group(1);
+        String api = places.group("api");
         try {
             CommandRun ready = CommandRun.of("status", "--api", api, "--wait", "120");
             assertEquals(ExitCodes.OK, ready.code(), ready.err());
@@ -149,7 +150,7 @@ class MeasurementsCommandTest {
             assertTrue(
                     policies.matches("name.*\n(\"n[1-4]\",false,\"balanced-best-response\",\\d,\"\"\n){4}"), policies);
         } finally {
-            CommandRun.of("leave", "--api", api, "--token-file", places.group(2));
+            CommandRun.of("leave", "--api", api, "--token-file", places.group("files") + "/n1/api.token");
             overlay.join();
         }
     }
