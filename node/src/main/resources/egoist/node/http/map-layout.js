@@ -79,5 +79,21 @@ const Layout = (() => {
     }]));
   }
 
-  return { place, fit };
+  /** Hands out room for labels in a box of that size, so that none covers another, or a node. */
+  function labelRoom(width, height, centres, radius) {
+    const taken = centres.map(({ x, y }) => ({ x, y, halfWidth: radius, halfHeight: radius }));
+    const overlap = (a, b) => Math.abs(a.x - b.x) < a.halfWidth + b.halfWidth && Math.abs(a.y - b.y) < a.halfHeight + b.halfHeight;
+    /** Returns the first of some centres at which a label is free, after moving it into the box; null if there is none. */
+    return (choices, textWidth) => {
+      const halfWidth = textWidth / 2 + 3, halfHeight = 8;
+      const inside = (value, half, size) => Math.max(half, Math.min(size - half, value));
+      const free = choices
+        .map(({ x, y }) => ({ x: inside(x, halfWidth, width), y: inside(y, halfHeight, height), halfWidth, halfHeight }))
+        .find(box => !taken.some(other => overlap(box, other)));
+      if (free) taken.push(free);
+      return free ?? null;
+    };
+  }
+
+  return { place, fit, labelRoom };
 })();

@@ -5,6 +5,7 @@
   const FRESH_MS = 8000;
   const LABELS_UP_TO = 80;
   const COSTS_UP_TO = 14;
+  const LABEL_SPOTS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8]; // shares of a curve, best first
   const SPREAD_MS = 3000;
   const RATE_MS = 4000;
   const CHART_MS = 2000;
@@ -88,8 +89,36 @@
       return { x: at.x + (towards.x - at.x) / size * gap, y: at.y + (towards.y - at.y) / size * gap };
     };
     const start = rim(from, middle, radius), end = rim(to, middle, radius + 2);
+    const along = (axis, t) => (1 - t) ** 2 * start[axis] + 2 * t * (1 - t) * middle[axis] + t ** 2 * end[axis];
     return { d: `M${start.x.toFixed(1)},${start.y.toFixed(1)} Q${middle.x.toFixed(1)},${middle.y.toFixed(1)} ${end.x.toFixed(1)},${end.y.toFixed(1)}`,
-      label: { x: (start.x + 2 * middle.x + end.x) / 4, y: (start.y + 2 * middle.y + end.y) / 4 } };
+      spots: LABEL_SPOTS.map(t => ({ x: along("x", t), y: along("y", t) })) };
+  }
+
+  /** Returns a function that writes a label at the first free one of the spots for its width. A label without room is left out. */
+  function labeller(parent, room) {
+    return (words, className, spotsFor) => {
+      const text = shape("text", { class: className }, parent);
+      text.textContent = words;
+      const length = text.getComputedTextLength();
+      const spot = room(spotsFor(length), length);
+      if (!spot) return text.remove();
+      text.setAttribute("x", spot.x.toFixed(1));
+      text.setAttribute("y", (spot.y + 4).toFixed(1));
+    };
+  }
+
+  /** Names get their room first, beginning with the picked node and this one. */
+  function drawNames(fitted, radius, height, label) {
+    const rank = node => node.id === picked ? 0 : node.self ? 1 : 2;
+    for (const node of [...graph.nodes].sort((a, b) => rank(a) - rank(b))) {
+      if (graph.nodes.length > LABELS_UP_TO && rank(node) === 2) break;
+      const { x, y } = fitted.get(node.id);
+      const far = (y < height / 2 ? -1 : 1) * (radius + 12); // links come from the middle of the map
+      label(node.name, "name", length => {
+        const side = radius + length / 2 + 7;
+        return [[0, far], [0, -far], [side, 0], [-side, 0], [side, far], [-side, far]].map(([dx, dy]) => ({ x: x + dx, y: y + dy }));
+      });
+    }
   }
 
   function kindOf(link, self) {
@@ -125,6 +154,8 @@
     svg.replaceChildren();
     markers(svg);
     const lines = shape("g", {}, svg), labels = shape("g", {}, svg), dots = shape("g", {}, svg);
+    const label = labeller(labels, Layout.labelRoom(width, height, [...fitted.values()], radius + 2));
+    drawNames(fitted, radius, height, label);
     const legs = streamLegs(self);
     for (const link of drawnLinks()) {
       const from = fitted.get(link.from), to = fitted.get(link.to);
@@ -135,7 +166,7 @@
       shape("path", { d: line.d, class: `link ${kind} ${dim ? "dim" : ""}`, "marker-end": link.back ? "none" : `url(#arrow${kind})` }, lines);
       const labelled = picked ? link.from === picked : graph.nodes.length <= COSTS_UP_TO && link.from === self;
       if (labelled && !link.dropped && !legs.has(link.from + " " + link.to)) {
-        shape("text", { x: line.label.x, y: line.label.y + 4, class: "cost" }, labels).textContent = cost(link.cost);
+        label(cost(link.cost), "cost", () => line.spots);
       }
     }
     for (const leg of legs.values()) {
@@ -143,10 +174,10 @@
       if (!from || !to) continue;
       const line = curve(from, to, radius, 30); // beside the link, not on it
       shape("path", { d: line.d, class: "link stream", "marker-end": "url(#arrowstream)" }, lines);
-      if (leg.micros >= 0) shape("text", { x: line.label.x, y: line.label.y + 4, class: "cost" }, labels).textContent = Traffic.roundTrip(leg.micros);
+      if (leg.micros >= 0) label(Traffic.roundTrip(leg.micros), "cost", () => line.spots);
     }
-    drawMessages(fitted, radius, lines, labels);
-    for (const node of graph.nodes) drawNode(node, fitted.get(node.id), radius, dots, width, height);
+    drawMessages(fitted, radius, lines, label);
+    for (const node of graph.nodes) drawNode(node, fitted.get(node.id), radius, dots);
     element("empty").textContent = "No links are known yet.";
     element("empty").hidden = graph.links.length > 0;
     svg.setAttribute("aria-label", `Overlay of ${graph.nodes.length} nodes and ${merged(graph.links).length} links`);
@@ -157,7 +188,7 @@
   }
 
   /** Draws the tree of one message in slow motion, if the node knows it, or else this node's traffic with its partners. */
-  function drawMessages(fitted, radius, lines, labels) {
+  function drawMessages(fitted, radius, lines, label) {
     const arrivals = new Map(spread.map(hop => [hop.to, hop.arrivalMicros]));
     const slowdown = SPREAD_MS / Math.max(1, ...arrivals.values());
     const hops = spread.length ? spread : rates;
@@ -171,14 +202,19 @@
         path.classList.add("spreading");
         path.style.animationDelay = sent * slowdown - (Date.now() - spreadSince) + "ms";
         path.style.animationDuration = Math.max(1, (hop.arrivalMicros - sent) * slowdown) + "ms";
-      }
-      if (hops.length <= COSTS_UP_TO) {
-        const text = spread.length ? "+" + Traffic.roundTrip(hop.arrivalMicros) : Traffic.rate(hop.bytesPerSecond);
-        shape("text", { x: line.label.x, y: line.label.y + 4, class: "cost message" }, labels).textContent = text;
+        shape("title", {}, path).textContent = name(hop.to) + ": " + arrivalText(hop.to);
+      } else if (hops.length <= COSTS_UP_TO) {
+        label(Traffic.rate(hop.bytesPerSecond), "cost message", () => line.spots);
       }
     }
     element("messageKey").hidden = hops.length === 0;
     element("spreadKey").hidden = spread.length === 0;
+  }
+
+  /** When the message whose tree is drawn has reached a node, in words; empty if it has not. */
+  function arrivalText(id) {
+    const hop = spread.find(one => one.to === id);
+    return hop ? "the message arrived after " + Traffic.roundTrip(hop.arrivalMicros) : "";
   }
 
   /** Each partner gets one arrow, in the direction of more bytes: the other direction carries at least notices. */
@@ -245,22 +281,16 @@
     return node.reach ? state + "; " + REACH[node.reach] : state;
   }
 
-  function drawNode(node, at, radius, parent, width, height) {
+  function drawNode(node, at, radius, parent) {
     const state = (node.self ? " self" : "") + (node.alive ? "" : " gone") + (node.draining ? " draining" : "") + (node.id === picked ? " picked" : "");
     const group = shape("g", { class: "node" + state, tabindex: 0, role: "button",
       transform: `translate(${at.x.toFixed(1)},${at.y.toFixed(1)})`, "aria-label": node.name + (node.hidden ? ", hidden" : "") }, parent);
     group.dataset.id = node.id;
-    shape("title", {}, group).textContent = node.name + (node.draining ? " (about to leave)" : "") + "\n" + node.address + "\n" + reachText(node);
+    shape("title", {}, group).textContent = [node.name + (node.draining ? " (about to leave)" : ""), node.address, reachText(node), arrivalText(node.id)]
+      .filter(Boolean).join("\n");
     const size = node.self ? radius + 2 : radius;
     shape("circle", { r: size }, group);
     if (node.hidden) shape("ellipse", { rx: size * 0.45, ry: size * 0.45, class: "hole" }, group);
-    if (graph.nodes.length <= LABELS_UP_TO || node.self || node.id === picked) {
-      // Links come from the middle of the map, so the label stands on the far side, and inside the frame.
-      const text = shape("text", { y: at.y < height / 2 ? -radius - 8 : radius + 16 }, group);
-      text.textContent = node.name;
-      const half = text.getComputedTextLength() / 2 + 4;
-      text.setAttribute("x", (Math.max(half, Math.min(width - half, at.x)) - at.x).toFixed(1));
-    }
     group.addEventListener("click", () => pick(node.id));
     group.addEventListener("keydown", event => {
       if (event.key === "Enter" || event.key === " ") { event.preventDefault(); pick(node.id); }
@@ -293,17 +323,21 @@
     const node = graph.nodes.find(one => one.id === picked) || graph.nodes.find(one => one.self);
     box.replaceChildren();
     if (!node) return;
-    box.append(make("p", node.name + (node.self ? " (this node)" : !node.alive ? " (not reached)" : node.draining ? " (about to leave)" : "")));
-    box.append(make("p", node.id));
+    const heading = make("p", node.name + (node.self ? " (this node)" : !node.alive ? " (not reached)" : node.draining ? " (about to leave)" : ""));
+    const id = make("span", node.id.slice(0, 8), "id");
+    id.title = node.id;
+    heading.append(" ", id);
+    box.append(heading);
+    const { partners, out, into } = linksOf(node.id);
+    if (partners.length) box.append(linkTable("partners", partners, "to"));
+    if (out.length) box.append(linkTable("links to", out, "to"));
+    if (into.length) box.append(linkTable("linked from", into, "from"));
     if (node.address) box.append(make("p", node.address));
     box.append(make("p", reachText(node)));
     if (node.rttMicros !== undefined) box.append(make("p", "round trip from here " + Traffic.roundTrip(node.rttMicros)));
     const ways = node.self ? streams.ways : streams.ways.filter(way => way.to.id === node.id);
     for (const way of ways) box.append(make("p", (node.self ? "to " + way.to.name + ", " : "") + wayText(way), "way"));
-    const { partners, out, into } = linksOf(node.id);
-    if (partners.length) box.append(linkTable("partners", partners, "to"));
-    if (out.length) box.append(linkTable("links to", out, "to"));
-    if (into.length) box.append(linkTable("linked from", into, "from"));
+    if (arrivalText(node.id)) box.append(make("p", arrivalText(node.id)));
   }
 
   function linksOf(id) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -161,14 +162,14 @@ class MapPageTest {
                     "all three events are visible");
             assertTrue(
                     browser.value(
-                                    "[...document.querySelectorAll('svg .node text')].map(text => text.getBoundingClientRect())"
+                                    "[...document.querySelectorAll('svg text.name')].map(text => text.getBoundingClientRect())"
                                             + ".every(box => box.left >= 10 && box.right <= 380)")
                             .asBoolean(),
                     "no label is cut off");
             assertEquals(
-                    "+10 ms,+25 ms",
+                    "n4: the message arrived after 10 ms,n5: the message arrived after 25 ms",
                     browser.value(
-                                    "[...document.querySelectorAll('svg text.message')].map(text => text.textContent).join()")
+                                    "[...document.querySelectorAll('path.message title')].map(text => text.textContent).join()")
                             .asString());
             browser.picture(PICTURES.resolve("narrow.png"));
             assertEquals(List.of(), browser.complaints);
@@ -200,7 +201,7 @@ class MapPageTest {
                             .asInt());
             assertEquals(4, rows(browser, "links").split("both ways", -1).length - 1);
             assertTrue(text(browser, "figures").contains("partners2"), text(browser, "figures"));
-            assertTrue(text(browser, "detail").endsWith("partnersround tripn118 msn320 ms"), text(browser, "detail"));
+            assertTrue(text(browser, "detail").contains("partnersround tripn118 msn320 ms"), text(browser, "detail"));
 
             // Each member's paths cost 9, 10 and 18 ms.
             browser.await("document.getElementById('chartNow').textContent === '12.3 ms'");
@@ -214,6 +215,51 @@ class MapPageTest {
             assertTrue(
                     browser.value("document.documentElement.scrollWidth <= 390").asBoolean());
             browser.picture(PICTURES.resolve("chart.png"));
+            assertEquals(List.of(), browser.complaints);
+        }
+    }
+
+    @Test
+    void noLabelCoversAnotherAndAllPartnersAreInView() throws Exception {
+        Optional<Path> chromium = Browser.installed();
+        assumeTrue(chromium.isPresent(), "no Chromium on this machine");
+        int size = 14;
+        FakeNode node = new FakeNode(size);
+        PeerRecipe twoWay = new PeerRecipe(6, "balanced-best-response", Map.of(), "delay", Map.of());
+        for (int i = 0; i < size; i++) {
+            int from = i;
+            node.wire(
+                            i,
+                            Stream.of(1, 2, 5, 9, 12, 13)
+                                    .map(step -> (from + step) % size)
+                                    .toList(),
+                            9_000)
+                    .run(i, twoWay);
+            node.call(i, "warehouse-" + i);
+        }
+        About about = new About("1", List::of, twoWay.config());
+        try (StatusServer server = StatusServer.start(
+                        new Endpoint("127.0.0.1", 0), node, about, Token.keptIn(profile.resolve("token")));
+                Browser browser = Browser.start(chromium.get(), profile)) {
+            for (int width : List.of(1366, 390)) {
+                browser.value("document.documentElement.dataset.ready = false");
+                browser.open("http://127.0.0.1:" + server.port() + "/", width, 768, "light");
+                browser.await("document.documentElement.dataset.ready === 'true'");
+                assertEquals(
+                        size,
+                        browser.value("document.querySelectorAll('text.name').length")
+                                .asInt());
+                assertTrue(browser.value("document.querySelectorAll('text.cost').length")
+                                .asInt()
+                        >= 3);
+                assertTrue(browser.value("""
+                        [...document.querySelectorAll('#map text')].map(text => text.getBoundingClientRect())
+                          .every((a, i, all) => all.slice(0, i).every(b =>
+                            a.right <= b.left || b.right <= a.left || a.bottom <= b.top || b.bottom <= a.top))""").asBoolean(), "labels overlap at " + width);
+                assertEquals(6, browser.value("""
+                        [...document.querySelectorAll('#detail td.number')].filter(cell =>
+                          cell.getBoundingClientRect().bottom <= cell.closest('section').getBoundingClientRect().bottom).length""").asInt());
+            }
             assertEquals(List.of(), browser.complaints);
         }
     }
