@@ -26,15 +26,12 @@ public final class EntryStream extends StreamEnd {
     private static final long OPENING_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final String NO_ANSWER = "no answer";
-    private static final long MIN_FETCH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-    /** How long a relay goes unchecked while the client does not read, so that no keep-alive can arrive. */
-    private static final long UNCHECKED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final EntryStreams table;
     private final RouteSelector selector;
     private final Request request;
     private final long beganNanos;
+    private final PositionExchange exchange;
     private @Nullable RouteSearch search;
     private Purpose purpose = Purpose.OPEN;
     private long generation;
@@ -46,18 +43,6 @@ public final class EntryStream extends StreamEnd {
      * this time would not speed up the stream.
      */
     private long connectingUntilNanos;
-
-    /** The position last acknowledged on a second circuit, and the last one of which the exit has confirmed that. */
-    private long offeredPosition;
-
-    private long relievedPosition;
-
-    /** When the other end's position may next be fetched on a second circuit, and the pause that has led to it. */
-    private long fetchNanos;
-
-    private long fetchPauseNanos;
-    /** When the route was last known to work, or the client last read. */
-    private long confirmedNanos;
 
     private boolean droppedBacklog;
     private volatile boolean endedByExit;
@@ -108,8 +93,7 @@ public final class EntryStream extends StreamEnd {
         this.request = request;
         this.beganNanos = overlay.nanos();
         this.connectingUntilNanos = beganNanos;
-        this.fetchNanos = beganNanos;
-        this.confirmedNanos = beganNanos;
+        this.exchange = new PositionExchange(this, beganNanos);
     }
 
     // The methods below search for a connection (circuit) that can carry the stream.
@@ -121,7 +105,7 @@ public final class EntryStream extends StreamEnd {
             stopSearch();
             purpose = needed;
         }
-        if (needed == Purpose.NONE || (!open && (refusal != null || now - connectingUntilNanos < 0))) {
+        if (needed == Purpose.NONE || (!hasOpened() && (refusal != null || now - connectingUntilNanos < 0))) {
             return;
         }
         RouteSearch running = search;
@@ -131,7 +115,7 @@ public final class EntryStream extends StreamEnd {
             search = running;
         }
         running.advance(now);
-        if (!open && (running.isExhausted() || (atLimit && running.hasAllFailed())) && attachments.isEmpty()) {
+        if (!hasOpened() && (running.isExhausted() || (atLimit && running.hasAllFailed())) && attachments.isEmpty()) {
             finish(Outcome.UNREACHABLE);
         }
     }
@@ -146,24 +130,23 @@ public final class EntryStream extends StreamEnd {
     /** A new stream counts too, unless the exit is known to be connecting to the service. */
     @Override
     public boolean isWaiting() {
-        return super.isWaiting() || (!open && isStalled(OPENING_NANOS) && overlay.nanos() - connectingUntilNanos >= 0);
+        return super.isWaiting()
+                || (!hasOpened() && isStalled(OPENING_NANOS) && overlay.nanos() - connectingUntilNanos >= 0);
     }
 
     /** Ends the stream as if its wait for a route had timed out. */
     public void giveUp() {
-        finish(open ? Outcome.LOST : Outcome.UNREACHABLE);
+        finish(hasOpened() ? Outcome.LOST : Outcome.UNREACHABLE);
     }
 
     private Purpose neededSearch(long now) {
-        if (finished || (open && !resumable)) {
+        if (isFinished() || (hasOpened() && !resumable)) {
             return Purpose.NONE;
         }
-        if (!open) {
+        if (!hasOpened()) {
             return Purpose.OPEN;
         }
-        // Behind a relay that has died in silence, the exit would give up before a paused client finds out.
-        long overdue = now - confirmedNanos - Math.min(UNCHECKED_NANOS, overlay.routeWaitNanos() / 2 + SILENCE_NANOS);
-        if (current == null || (Math.max(overdue, now - heardNanos) > SILENCE_NANOS && !hasGap())) {
+        if (current == null || (Math.max(exchange.overdueNanos(now), now - heardNanos) > SILENCE_NANOS && !hasGap())) {
             return Purpose.RECOVER;
         }
         if (!selector.isAllowed(peer, route())) {
@@ -176,9 +159,7 @@ public final class EntryStream extends StreamEnd {
         if (prefers) {
             return Purpose.PREFER;
         }
-        boolean starved =
-                (isStarved() && now - fetchNanos >= 0) || (gauge.isPeerStarved() && received > relievedPosition);
-        return starved || overdue > 0 ? Purpose.ACKNOWLEDGE : Purpose.NONE;
+        return exchange.isDue(now) ? Purpose.ACKNOWLEDGE : Purpose.NONE;
     }
 
     @Override
@@ -197,7 +178,7 @@ public final class EntryStream extends StreamEnd {
         }
         StreamRoute pinned = request.pinned();
         if (pinned == null) {
-            return selector.routes(peer, open ? null : firstRoute);
+            return selector.routes(peer, hasOpened() ? null : firstRoute);
         }
         if (followsLinks()) {
             List<RouteAttempts.Try> paths = paths();
@@ -243,21 +224,20 @@ public final class EntryStream extends StreamEnd {
      */
     void ask(CircuitEnd circuit) {
         Attachment candidate = attach(circuit);
-        if (open && !circuit.isResumable()) {
+        if (hasOpened() && !circuit.isResumable()) {
             circuit.close(); // the service's node was restarted with an older version that cannot resume streams
             finish(Outcome.LOST);
             return;
         }
-        if (!open) {
+        if (!hasOpened()) {
             candidate.receiveFrom(0);
             candidate.sendFrom(0);
         }
         ByteBuffer body = ByteBuffer.allocate(Short.BYTES + Long.BYTES);
         body.putShort((short) request.service()).putLong(request.number());
-        circuit.send(Output.of(open ? FrameType.RESUME : FrameType.OPEN, body.array()));
+        circuit.send(Output.of(hasOpened() ? FrameType.RESUME : FrameType.OPEN, body.array()));
         if (purpose == Purpose.ACKNOWLEDGE) {
-            offeredPosition = received;
-            circuit.send(Output.of(FrameType.ACK, offeredPosition));
+            exchange.offer(circuit);
         }
         limitAttachments();
     }
@@ -274,7 +254,7 @@ public final class EntryStream extends StreamEnd {
                 && failure.kind() == Overlay.DialFailure.Kind.NOT_LISTENING
                 && selector.wasReachedDirectly(peer)
                 && !overlay.links().isLinkedToOthers(peer);
-        if (open && attachments.isEmpty() && exitStopped) {
+        if (hasOpened() && attachments.isEmpty() && exitStopped) {
             finish(Outcome.LOST);
         } else {
             updateSearch(overlay.nanos());
@@ -287,7 +267,7 @@ public final class EntryStream extends StreamEnd {
 
     /** Returns whether data that no replay buffer holds are still on their way over an earlier route. */
     boolean isDraining() {
-        return hasGap() || (current != null && current.outStart > acknowledged());
+        return hasGap() || (current != null && current.outStart > sending.acknowledged());
     }
 
     /** Makes a route the first that the new stream tries. */
@@ -308,7 +288,9 @@ public final class EntryStream extends StreamEnd {
 
     /** Keeps a stream that is pinned to the links on their best path, and ends the detour of any other. */
     private void followLinks(long now) {
-        if (open && resumable && (followsLinks() || selector.offered(route()).isEmpty())) {
+        if (hasOpened()
+                && resumable
+                && (followsLinks() || selector.offered(route()).isEmpty())) {
             selector.markCarrying(peer, route(), followsLinks(), now);
             StreamRoute next = selector.successor(peer, followsLinks());
             if (next != null) {
@@ -363,15 +345,17 @@ public final class EntryStream extends StreamEnd {
     }
 
     private void answered(Attachment from, FrameType type, ByteBuffer body) {
-        if (type == FrameType.OK && !open) {
+        if (type == FrameType.OK && !hasOpened()) {
             choose(from);
             makeCurrent(from);
             endSearch(from);
         } else if (type == FrameType.ACK && purpose == Purpose.ACKNOWLEDGE) {
-            exchanged(body.getLong());
+            exchange.answered(body.getLong(), overlay.nanos());
+            stopSearch();
+            updateSearch(overlay.nanos());
         } else if (type == FrameType.ACK && from.circuit.isResumable()) {
             acknowledge(body.getLong());
-            if (!open) {
+            if (!hasOpened()) {
                 // the service's node has begun to send on one of the other circuits
                 attachments.forEach(asked -> asked.chosen = true);
             }
@@ -379,7 +363,7 @@ public final class EntryStream extends StreamEnd {
             from.receiveFrom(Attachment.UNUSED);
             moveTo(from, ++generation);
             endSearch(from);
-        } else if (type == FrameType.REFUSED && !open) {
+        } else if (type == FrameType.REFUSED && !hasOpened()) {
             byte[] reason = new byte[body.remaining()];
             body.get(reason);
             refusal = Refusal.decode(reason);
@@ -393,20 +377,6 @@ public final class EntryStream extends StreamEnd {
         }
     }
 
-    /** Ends an exchange of positions on a second circuit. If the service does not read either, the next one can wait. */
-    private void exchanged(long position) {
-        long now = overlay.nanos();
-        relievedPosition = offeredPosition;
-        confirmedNanos = now;
-        fetchPauseNanos = position > acknowledged()
-                ? 0
-                : Math.min(SILENCE_NANOS, Math.max(MIN_FETCH_PAUSE_NANOS, 2 * fetchPauseNanos));
-        fetchNanos = now + fetchPauseNanos;
-        acknowledge(position);
-        stopSearch();
-        updateSearch(now);
-    }
-
     private void choose(Attachment winner) {
         winner.chosen = true;
         attachments.remove(winner);
@@ -418,7 +388,7 @@ public final class EntryStream extends StreamEnd {
             search.succeeded(winner.circuit.route(), selector);
         }
         selector.answered(peer, winner.circuit.route(), request.pinned() != null);
-        confirmedNanos = overlay.nanos();
+        exchange.checked(overlay.nanos());
         atLimit = false;
         dialFailure = NO_ANSWER;
         stopSearch();
@@ -431,10 +401,10 @@ public final class EntryStream extends StreamEnd {
      * restarted. The stream's last frames may still arrive on an older circuit.
      */
     private void unknownToExit() {
-        if (!open) {
+        if (!hasOpened()) {
             finish(Outcome.UNREACHABLE);
         } else if (current == null || purpose == Purpose.RECOVER) {
-            finish(isComplete() ? Outcome.CLOSED : Outcome.LOST);
+            finish(sending.isDone() ? Outcome.CLOSED : Outcome.LOST);
         }
     }
 
@@ -453,7 +423,7 @@ public final class EntryStream extends StreamEnd {
     @Override
     void keepAlive(Attachment from, boolean explicit) {
         super.keepAlive(from, explicit);
-        if (explicit && !open) {
+        if (explicit && !hasOpened()) {
             connectingUntilNanos = overlay.nanos() + SILENCE_NANOS;
         }
     }
@@ -468,7 +438,7 @@ public final class EntryStream extends StreamEnd {
             dialFailure = atLimit ? dialFailure : "the connection broke";
             search.circuitBroke(closed.circuit.route());
         }
-        if (!open) {
+        if (!hasOpened()) {
             finishIfRefused();
         }
         updateSearch(now);
@@ -477,11 +447,12 @@ public final class EntryStream extends StreamEnd {
     @Override
     void maintain(long now) {
         super.maintain(now);
-        boolean deaf = gauge.isReadBlocked() && current != null && current.circuit.isWindowed();
-        confirmedNanos = deaf ? confirmedNanos : now;
+        if (!gauge.isReadBlocked() || current == null || !current.circuit.isWindowed()) {
+            exchange.checked(now);
+        }
         dropBacklog(now);
         followLinks(now);
-        if (!open && now - beganNanos > OPEN_TIMEOUT_NANOS) {
+        if (!hasOpened() && now - beganNanos > OPEN_TIMEOUT_NANOS) {
             finish(refusal == null ? Outcome.UNREACHABLE : Outcome.REFUSED);
         }
         updateSearch(now);
@@ -498,7 +469,7 @@ public final class EntryStream extends StreamEnd {
         if (used != null
                 && cancelled
                 && !droppedBacklog
-                && acknowledged() >= sentBytes()
+                && sending.acknowledged() >= sentBytes()
                 && gauge.isInboundQueued(now)) {
             droppedBacklog = true;
             used.circuit.close();
@@ -510,7 +481,7 @@ public final class EntryStream extends StreamEnd {
         if (search != null) {
             search.cancel();
         }
-        if (open && !resumable && current == null && !isAborted()) {
+        if (hasOpened() && !resumable && current == null && !isAborted()) {
             selector.broke(peer, route());
         }
         table.forget(this);

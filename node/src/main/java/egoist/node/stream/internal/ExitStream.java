@@ -47,15 +47,15 @@ public final class ExitStream extends StreamEnd {
     void offer(CircuitEnd circuit) {
         attach(circuit);
         probeDue &= circuit.route().isDirect(); // the request shows that its node runs, whatever refuses a probe
-        if (open) {
-            circuit.sendAck(Output.of(FrameType.ACK, received));
+        if (hasOpened()) {
+            circuit.sendAck(Output.of(FrameType.ACK, receiving.position()));
         }
         limitAttachments();
     }
 
     /** Opens the stream, because the service has accepted the connection. */
     public void accept() {
-        if (finished) {
+        if (isFinished()) {
             return;
         }
         for (Attachment attachment : List.copyOf(attachments)) {
@@ -76,7 +76,7 @@ public final class ExitStream extends StreamEnd {
         if (type != FrameType.START) {
             return false;
         }
-        if (!open || from.inStart != Attachment.UNUSED) {
+        if (!hasOpened() || from.inStart != Attachment.UNUSED) {
             from.circuit.close();
             return true;
         }
@@ -109,7 +109,7 @@ public final class ExitStream extends StreamEnd {
     @Override
     void maintain(long now) {
         super.maintain(now);
-        if (finished || current != null) {
+        if (isFinished() || current != null) {
             return;
         }
         if (overlay.incarnation(peer) != incarnation) {

@@ -65,7 +65,7 @@ final class RouteSearch implements CircuitPool.Waiter {
 
     /** Starts the attempts that are due. */
     void advance(long now) {
-        if (now - renewedNanos >= (attempts.isEmpty() && stream.open ? RETRY_NANOS : RENEW_NANOS)) {
+        if (now - renewedNanos >= (attempts.isEmpty() && stream.hasOpened() ? RETRY_NANOS : RENEW_NANOS)) {
             attempts = new RouteAttempts(routes.get(), now);
             renewedNanos = now;
         }
@@ -123,7 +123,7 @@ final class RouteSearch implements CircuitPool.Waiter {
     public void failed(StreamRoute route, Overlay.DialFailure failure) {
         requested.remove(route);
         failed.add(route);
-        boolean mayReturn = stream.open && !route.isDirect() && failure.relayPause() == RelayPauses.Cause.NO_WAY;
+        boolean mayReturn = stream.hasOpened() && !route.isDirect() && failure.relayPause() == RelayPauses.Cause.NO_WAY;
         if (failure.kind() != Overlay.DialFailure.Kind.TRANSIENT && !mayReturn) {
             attempts.exclude(route);
         }

@@ -74,10 +74,16 @@ final class StreamActivity {
     void sample(long now) {
         TransferGauge gauge = stream.gauge;
         down.sample(
-                stream.receivedBytes(), stream.isReceiving() && gauge.isInboundQueued(now), gauge.isReadBlocked(), now);
-        long acknowledged = stream.acknowledged();
+                stream.receivedBytes(),
+                stream.receiving.isOpen() && gauge.isInboundQueued(now),
+                gauge.isReadBlocked(),
+                now);
+        long acknowledged = stream.sending.acknowledged();
         up.sample(
-                acknowledged, !stream.finished && gauge.isOutboundQueued(acknowledged), gauge.isPeerReadBlocked(), now);
+                acknowledged,
+                !stream.isFinished() && gauge.isOutboundQueued(acknowledged),
+                gauge.isPeerReadBlocked(),
+                now);
         if (down.isBulk(now) || up.isBulk(now)) {
             traffic = !up.isBulk(now)
                     ? TrafficClass.DOWNLOAD

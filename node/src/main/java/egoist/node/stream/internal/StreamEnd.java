@@ -10,7 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of a stream: the data path that the client's node and the service's node have in common.
+ * One end of a stream: the data path that the client's node and the service's node have in common. It joins a {@link
+ * SendingHalf} and a {@link ReceivingHalf} to the application and to the stream's circuits. Its state is its {@link
+ * Phase} and the states of the two halves.
  *
  * <p>Every byte has a <em>position</em>, its offset in the stream. When the stream moves to another connection
  * (<em>circuit</em>), each end continues sending at the oldest unacknowledged position that it still has buffered. The
@@ -42,44 +44,52 @@ public abstract class StreamEnd {
 
     final TransferGauge gauge = new TransferGauge();
 
+    final SendingHalf sending;
+    final ReceivingHalf receiving = new ReceivingHalf();
+
     private final Application application;
-    private final ReplayBuffer replay;
-    private final SendWindow window;
-    private final AckSchedule acks = new AckSchedule();
     /** The circuit on which this end sends; null while the stream has no route. */
     @Nullable
     Attachment current;
 
-    boolean open;
+    /** Whether the other node speaks version 2 of the protocol or later, so that the stream can change its circuit. */
     boolean resumable;
-    boolean finished;
-
-    /** The position up to which this end has received everything. */
-    long received;
 
     /** The last time at which the node at the other end of the stream was known to be reachable. */
     long heardNanos;
 
-    private boolean ended;
-
-    private boolean delivering;
-
-    private boolean endReceived;
-    private boolean discarding;
-    private boolean applicationClosed;
-    private @Nullable Outcome aborted;
-    private long abortedNanos;
-    private volatile long sentBytes;
-    private volatile long receivedBytes;
+    private Phase phase = Phase.OPENING;
+    private @Nullable Abort abort;
     private volatile StreamRoute route = Way.DIRECT;
+
+    private enum Phase {
+        /** The service is not connected yet. The client's first data may be sent, but nothing is delivered. */
+        OPENING,
+        OPEN,
+        /** The stream was open, and has ended. Its sending half is closed, and its receiving half discards. */
+        FINISHED,
+        /** The stream has ended in the same way without having been open. */
+        FAILED
+    }
+
+    /** Why and when this end has reset its application, while the stream goes on to tell the other end. */
+    private record Abort(Outcome reason, long nanos) {}
 
     StreamEnd(Overlay overlay, StreamMemory memory, GlobalId peer, Application application) {
         this.overlay = overlay;
         this.peer = peer;
         this.application = application;
-        this.replay = new ReplayBuffer(memory);
-        this.window = new SendWindow(memory, replay);
+        this.sending = new SendingHalf(memory);
         this.heardNanos = overlay.nanos();
+    }
+
+    /** Returns whether the stream has reached its service, even if it has ended since. */
+    boolean hasOpened() {
+        return phase == Phase.OPEN || phase == Phase.FINISHED;
+    }
+
+    boolean isFinished() {
+        return phase == Phase.FINISHED || phase == Phase.FAILED;
     }
 
     /** Handles a frame that opens or moves the stream. Returns false for other frames. */
@@ -101,34 +111,32 @@ public abstract class StreamEnd {
      * written to the network and the window has room.
      */
     public boolean wantsData() {
-        Attachment out = current;
-        boolean written = out != null && out.outPosition == replay.end() && !out.circuit.isWritingData();
-        return isSending() && (open ? written && !window.isFull(isDeaf()) : replay.end() == 0);
+        boolean written = current != null && sending.isWrittenTo(current);
+        return isSending() && (hasOpened() ? written && !sending.window.isFull(isDeaf()) : sentBytes() == 0);
     }
 
     /** Returns whether acknowledgements would have to wait behind the data that this end receives. */
     private boolean isDeaf() {
-        return delivering || gauge.isInboundQueued(overlay.nanos());
+        return receiving.isDelivering() || gauge.isInboundQueued(overlay.nanos());
     }
 
     /** Returns whether this end waits for an acknowledgement that its circuit cannot deliver in time. */
     boolean isStarved() {
-        return isSending() && isDeaf() && window.isFull(true);
+        return isSending() && isDeaf() && sending.window.isFull(true);
     }
 
     /** Returns whether the stream still accepts data from the application, now or later. */
     public boolean isSending() {
-        return !ended && !applicationClosed;
+        return sending.isOpen();
     }
 
     /** Sends data of the application, and takes ownership of the array. */
     public void send(byte[] bytes, int length) {
         if (isSending()) {
-            if (open && gauge.beginsTransfer(length)) {
+            if (hasOpened() && gauge.beginsTransfer(length)) {
                 sendAck();
             }
-            replay.append(bytes, length);
-            sentBytes = replay.end();
+            sending.append(bytes, length);
             requestWriters();
             updateWindow();
         }
@@ -137,7 +145,7 @@ public abstract class StreamEnd {
     /** Records that the application has sent all its data, and passes the end on to the other node. */
     public void sendEnd() {
         if (isSending()) {
-            ended = true;
+            sending.end();
             requestWriters();
             settle();
         }
@@ -148,17 +156,15 @@ public abstract class StreamEnd {
      * received the data sent so far.
      */
     public void abort(Outcome reason) {
-        if (applicationClosed) {
+        if (sending.isClosed()) {
             return;
         }
-        if (!open) {
+        if (!hasOpened()) {
             finish(reason);
             return;
         }
-        aborted = reason;
-        abortedNanos = overlay.nanos();
-        discarding = true;
-        closeApplication(false);
+        abort = new Abort(reason, overlay.nanos());
+        resetApplication();
         requestWriters();
         unblockReaders();
     }
@@ -168,16 +174,16 @@ public abstract class StreamEnd {
     }
 
     private void updateWindow() {
-        if (!open || current == null) {
+        if (!hasOpened() || current == null) {
             return;
         }
         if (!resumable) {
-            replay.dropBefore(current.outPosition);
+            sending.dropBefore(current.outPosition);
             return;
         }
-        window.trim(current.outPosition, isDeaf());
+        sending.window.trim(current.outPosition, isDeaf());
         boolean starved = isStarved();
-        if (gauge.setStarved(starved) || window.isStepOutdated()) {
+        if (gauge.setStarved(starved) || sending.window.isStepOutdated()) {
             sendAck();
         }
         if (starved) {
@@ -192,20 +198,14 @@ public abstract class StreamEnd {
         if (to.outPosition == Attachment.UNUSED) {
             return null;
         }
-        if (to.outPosition < replay.end()) {
-            return to.write(replay.at(to.outPosition));
+        Output next = sending.nextData(to);
+        if (next == null && hasOpened()) {
+            next = sending.nextClosingFrame(to);
+            if (next == null) {
+                application.wake();
+            }
         }
-        if (!open) {
-            return null;
-        }
-        if (ended && to.outPosition == replay.end()) {
-            return to.writeEnd();
-        }
-        if (applicationClosed) {
-            return aborted == null ? Output.of(FrameType.DONE) : Output.RESET;
-        }
-        application.wake();
-        return null;
+        return next;
     }
 
     /**
@@ -213,7 +213,7 @@ public abstract class StreamEnd {
      * this finishes the stream.
      */
     void sentLast(FrameType type) {
-        if (!resumable && applicationClosed && (type == FrameType.RESET || endReceived)) {
+        if (!resumable && sending.isClosed() && (type == FrameType.RESET || receiving.hasEnded())) {
             finish(Outcome.CLOSED);
         }
     }
@@ -229,7 +229,7 @@ public abstract class StreamEnd {
             acknowledge(body.getLong());
             if (from == current) {
                 gauge.read(body, overlay.nanos());
-                acks.readStep(body);
+                receiving.acks.readStep(body);
                 acknowledgeStep();
             }
             return Input.CONSUMED;
@@ -237,20 +237,21 @@ public abstract class StreamEnd {
         if (from.inPosition == Attachment.UNUSED) {
             if (type.isLast(resumable) && from == current) {
                 // the service's node finished the stream before it could switch to this circuit
-                finish(isComplete() ? Outcome.CLOSED : Outcome.LOST);
+                finish(sending.isDone() ? Outcome.CLOSED : Outcome.LOST);
             } else if (type.isLast(resumable)) {
                 release(from);
             }
             return Input.CONSUMED;
         }
-        if (!discarding && (!open || delivering || from.inPosition > received)) {
+        if (!receiving.isDiscarding()
+                && (!hasOpened() || receiving.isDelivering() || from.inPosition > receiving.position())) {
             return Input.BLOCKED;
         }
         switch (type) {
             case DATA, END -> {
                 return deliver(from, type == FrameType.END, body.remaining());
             }
-            case DONE -> finish(applicationClosed ? Outcome.CLOSED : Outcome.LOST);
+            case DONE -> finish(sending.isClosed() ? Outcome.CLOSED : Outcome.LOST);
             case RESET -> finish(body.hasRemaining() ? Outcome.LOST : Outcome.RESET);
             default -> from.circuit.close();
         }
@@ -258,7 +259,7 @@ public abstract class StreamEnd {
     }
 
     private void acknowledgeStep() {
-        if (acks.isDue(received)) {
+        if (receiving.acks.isDue(receiving.position())) {
             sendAck();
         }
         if (gauge.isPeerStarved()) {
@@ -267,20 +268,16 @@ public abstract class StreamEnd {
     }
 
     private Input deliver(Attachment from, boolean end, int length) {
-        long duplicate = received - from.inPosition;
+        long duplicate = receiving.position() - from.inPosition;
         from.inPosition += end ? 1 : length;
-        if (endReceived || from.inPosition <= received) {
+        if (!receiving.advanceTo(from.inPosition)) {
             return Input.CONSUMED;
         }
-        received = from.inPosition;
-        acknowledgeStep(); // also of discarded data, or their sender would wait for ever
-        if (discarding) {
+        acknowledgeStep();
+        if (!receiving.beginDelivery(end)) {
             return Input.CONSUMED;
         }
-        receivedBytes = end ? receivedBytes : received;
-        endReceived = end;
         gauge.received(length);
-        delivering = true;
         return new Input(false, this, (int) duplicate);
     }
 
@@ -289,8 +286,10 @@ public abstract class StreamEnd {
      * application's remaining output is still sent, because it may be the response that explains the failure.
      */
     public void delivered(boolean written) {
-        delivering = false;
-        discarding |= !written;
+        receiving.endDelivery();
+        if (!written) {
+            receiving.discard();
+        }
         heardNanos = current == null ? heardNanos : overlay.nanos();
         unblockReaders();
         settle();
@@ -302,10 +301,12 @@ public abstract class StreamEnd {
 
     /** Closes the application's connection once both directions have ended. */
     private void settle() {
-        if (ended && discarding) {
+        if (sending.hasEnded() && receiving.isDiscarding()) {
             abort(Outcome.RESET);
-        } else if (ended && endReceived && !delivering && !applicationClosed) {
-            closeApplication(true);
+        } else if (receiving.isComplete() && !sending.isOpen() && !sending.isClosed()) {
+            sending.complete();
+            application.close();
+            application.wake();
             if (!resumable && current != null && current.circuit.hasSentLast()) {
                 finish(Outcome.CLOSED);
             } else {
@@ -314,23 +315,16 @@ public abstract class StreamEnd {
         }
     }
 
-    /** Returns whether both directions have ended normally at this end. */
-    boolean isComplete() {
-        return applicationClosed && aborted == null;
-    }
-
     boolean isAborted() {
-        return aborted != null;
+        return abort != null;
     }
 
-    private void closeApplication(boolean normally) {
-        if (!applicationClosed) {
-            applicationClosed = true;
-            if (normally) {
-                application.close();
-            } else {
-                application.abort();
-            }
+    /** Resets the application's connection, unless it is closed already. */
+    private void resetApplication() {
+        receiving.discard();
+        if (!sending.isClosed()) {
+            sending.reset();
+            application.abort();
             application.wake();
         }
     }
@@ -338,24 +332,14 @@ public abstract class StreamEnd {
     private void sendAck() {
         if (resumable && current != null && !current.circuit.hasSentLast()) {
             long now = overlay.nanos();
-            acks.sent(received, now);
-            current.circuit.sendAck(gauge.acknowledgement(received, window.announceStep(), now));
+            receiving.acks.sent(receiving.position(), now);
+            current.circuit.sendAck(gauge.acknowledgement(receiving.position(), sending.window.announceStep(), now));
         }
     }
 
     void acknowledge(long position) {
-        window.acknowledge(Math.min(position, replay.end() + (ended ? 1 : 0)));
+        sending.acknowledge(position);
         updateWindow();
-    }
-
-    /** Returns the position up to which the other end has acknowledged this end's data. */
-    long acknowledged() {
-        return window.acknowledged();
-    }
-
-    /** Returns whether the application still expects data. */
-    boolean isReceiving() {
-        return !endReceived && !discarding;
     }
 
     // The methods below manage the connections (circuits) that the stream uses.
@@ -376,7 +360,7 @@ public abstract class StreamEnd {
      * Returns whether bytes that precede the first byte on the current circuit have yet to arrive on an older circuit.
      */
     boolean hasGap() {
-        return current != null && current.inStart > received && !discarding;
+        return current != null && current.inStart > receiving.position() && !receiving.isDiscarding();
     }
 
     Attachment attach(CircuitEnd circuit) {
@@ -404,16 +388,16 @@ public abstract class StreamEnd {
         current = next;
         route = next.circuit.route();
         resumable = next.circuit.isResumable();
-        window.setStrict(next.circuit.isWindowed());
+        sending.window.setStrict(next.circuit.isWindowed());
         heardNanos = overlay.nanos();
         gauge.routeChanged(heardNanos);
     }
 
     /** Continues sending on another circuit. */
     void moveTo(Attachment next, long generation) {
-        next.sendFrom(Math.max(acknowledged(), replay.start()));
+        next.sendFrom(sending.resumePosition());
         makeCurrent(next);
-        next.circuit.send(Output.of(FrameType.START, generation, next.outStart, received));
+        next.circuit.send(Output.of(FrameType.START, generation, next.outStart, receiving.position()));
     }
 
     /**
@@ -427,10 +411,10 @@ public abstract class StreamEnd {
     }
 
     void markOpen() {
-        if (!open) {
-            open = true;
+        if (phase == Phase.OPENING) {
+            phase = Phase.OPEN;
             application.opened();
-            if (ended) {
+            if (sending.hasEnded()) {
                 requestWriters();
             }
             unblockReaders();
@@ -441,7 +425,7 @@ public abstract class StreamEnd {
         attachments.remove(closed);
         boolean wasCurrent = closed == current;
         current = wasCurrent ? null : current;
-        if (finished) {
+        if (isFinished()) {
             return;
         }
         if (wasCurrent && !resumable) {
@@ -458,15 +442,15 @@ public abstract class StreamEnd {
      */
     void checkFormerRoutes() {
         Attachment now = current;
-        if (now == null || now.inStart == Attachment.UNUSED || finished) {
+        if (now == null || now.inStart == Attachment.UNUSED || isFinished()) {
             return;
         }
         List<Attachment> former = List.copyOf(attachments.subList(0, attachments.indexOf(now)));
         if (hasGap()) {
-            if (former.stream().noneMatch(older -> older.inPosition <= received)) {
+            if (former.stream().noneMatch(older -> older.inPosition <= receiving.position())) {
                 finish(Outcome.LOST);
             }
-        } else if (acknowledged() >= now.outStart) {
+        } else if (sending.acknowledged() >= now.outStart) {
             former.forEach(older -> older.circuit.close());
         }
     }
@@ -482,28 +466,28 @@ public abstract class StreamEnd {
         if (overlay.denies(peer)) {
             finish(Outcome.DENIED);
         }
-        if (finished || !open) {
+        if (phase != Phase.OPEN) {
             return;
         }
-        if (delivering && current != null) {
+        if (receiving.isDelivering() && current != null) {
             // The reading thread is blocked on the application and cannot receive frames, so this time is not silence
             // of the other node.
             heardNanos = now;
         }
-        window.tick();
+        sending.window.tick();
         boolean writeBlocked = current != null
-                && (current.circuit.isInWrite() || (window.isFull(isDeaf()) && !gauge.isPeerReadBlocked()));
-        boolean reportDue = gauge.tick(replay.end(), writeBlocked, delivering, isReceiving(), now);
-        if (reportDue || acks.isDueAtTick(received, now)) {
+                && (current.circuit.isInWrite() || (sending.window.isFull(isDeaf()) && !gauge.isPeerReadBlocked()));
+        boolean reportDue = gauge.tick(sentBytes(), writeBlocked, receiving.isDelivering(), receiving.isOpen(), now);
+        if (reportDue || receiving.acks.isDueAtTick(receiving.position(), now)) {
             sendAck();
         }
         updateWindow();
         checkFormerRoutes();
         if (now - heardNanos - SILENCE_NANOS > overlay.routeWaitNanos()) {
             finish(Outcome.LOST);
-        } else if (!resumable && aborted != null && current != null && now - abortedNanos > LATE_RESET_NANOS) {
+        } else if (!resumable && abort != null && current != null && now - abort.nanos > LATE_RESET_NANOS) {
             current.circuit.close();
-        } else if (received - receivedBytes > MAX_DISCARDED_BYTES && current != null) {
+        } else if (receiving.discardedBytes() > MAX_DISCARDED_BYTES && current != null) {
             CircuitEnd blocked = current.circuit;
             finish(Outcome.RESET);
             blocked.close();
@@ -512,7 +496,7 @@ public abstract class StreamEnd {
 
     /** Ends the stream without waiting for the peer. */
     void finish(Outcome reason) {
-        finish(reason, reason == Outcome.CLOSED && aborted != null ? Output.RESET : Output.last(reason));
+        finish(reason, reason == Outcome.CLOSED && isAborted() ? Output.RESET : Output.last(reason));
     }
 
     /**
@@ -521,12 +505,11 @@ public abstract class StreamEnd {
      * @param last the frame that tells the peer how the stream ended
      */
     void finish(Outcome reason, Output last) {
-        if (finished) {
+        if (isFinished()) {
             return;
         }
-        finished = true;
-        discarding = true;
-        closeApplication(false);
+        phase = hasOpened() ? Phase.FINISHED : Phase.FAILED;
+        resetApplication();
         forget();
         int firstInUse = attachments.indexOf(current);
         List<Attachment> all = List.copyOf(attachments);
@@ -536,26 +519,30 @@ public abstract class StreamEnd {
             CircuitEnd circuit = all.get(i).circuit;
             // Close the circuits that cannot be reused. A former circuit may be blocked forever, and protocol version
             // 1 cannot reset a stream after the end of its data.
-            boolean unusable =
-                    i < firstInUse || (!resumable && ended && open && !endReceived && reason != Outcome.RESET);
+            boolean unusable = i < firstInUse
+                    || (!resumable
+                            && sending.hasEnded()
+                            && hasOpened()
+                            && !receiving.hasEnded()
+                            && reason != Outcome.RESET);
             if (unusable) {
                 circuit.close();
             } else {
                 circuit.release(last);
             }
         }
-        replay.dropBefore(Long.MAX_VALUE);
-        application.finished(aborted != null ? aborted : reason);
+        sending.dropBefore(Long.MAX_VALUE);
+        application.finished(abort != null ? abort.reason : reason);
     }
 
     /** Returns whether the stream is open, and has heard from its other end lately. */
     public boolean isWorking() {
-        return open && current != null && overlay.nanos() - heardNanos <= SILENCE_NANOS;
+        return hasOpened() && current != null && overlay.nanos() - heardNanos <= SILENCE_NANOS;
     }
 
     /** Returns whether the stream has no working route. */
     public boolean isWaiting() {
-        return !finished && open && (current == null || (!isWorking() && !hasGap()));
+        return phase == Phase.OPEN && (current == null || (!isWorking() && !hasGap()));
     }
 
     public Application application() {
@@ -564,12 +551,12 @@ public abstract class StreamEnd {
 
     /** Returns the bytes that the local application has sent. Needs no lock. */
     public long sentBytes() {
-        return sentBytes;
+        return sending.sentBytes();
     }
 
     /** Returns the bytes passed to the local application. Needs no lock. */
     public long receivedBytes() {
-        return receivedBytes;
+        return receiving.deliveredBytes();
     }
 
     /** Returns the latest route. Needs no lock. */

@@ -165,7 +165,7 @@ final class StreamSteering {
         for (Watched one : List.copyOf(streams)) {
             // Version 1 of the protocol can neither move a stream nor acknowledge its data.
             Optional<Way> route = selector.offered(one.stream.route());
-            if (one.stream.open && one.stream.resumable && route.isPresent()) {
+            if (one.stream.hasOpened() && one.stream.resumable && route.isPresent()) {
                 one.route = route.get();
                 observe(one, now);
                 if (!one.activity.traffic().isBulk()) {
@@ -173,7 +173,7 @@ final class StreamSteering {
                 }
             }
         }
-        streams.removeIf(one -> one.stream.finished);
+        streams.removeIf(one -> one.stream.isFinished());
         groups.forEach((key, group) -> {
             if (!group.transferring.isEmpty()) {
                 group.advance(seconds, !interactive.contains(key.exit), now);
@@ -221,7 +221,7 @@ final class StreamSteering {
         boolean large = one.stream.sentBytes() + one.stream.receivedBytes() >= StreamActivity.BULK_BYTES;
         if (large && one.activity.traffic().isBulk() && one.activity.isTransferring()) {
             habits.put(one.service(), new Habit(one.activity.traffic(), 0));
-        } else if (!large && one.stream.finished) {
+        } else if (!large && one.stream.isFinished()) {
             habits.computeIfPresent(
                     one.service(),
                     (service, habit) -> habit.smallStreams + 1 < MAX_SMALL_STREAMS

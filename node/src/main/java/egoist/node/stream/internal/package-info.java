@@ -2,8 +2,9 @@
  * The stream protocol as state machines without sockets, threads or a clock of their own. Not part of the API.
  *
  * <ul>
- *   <li>Data path: {@code StreamEnd} with its {@code ReplayBuffer}, and {@code CircuitEnd}. An {@code Attachment} joins the two.
- *       {@code SendWindow} and {@code AckSchedule} control the flow, within the budget of {@code StreamMemory}.
+ *   <li>Data path: {@code StreamEnd} with its {@code SendingHalf} and {@code ReceivingHalf}, and {@code CircuitEnd}. An {@code
+ *       Attachment} joins the two ends. {@code SendWindow} and {@code AckSchedule} control the flow, within the budget of {@code
+ *       StreamMemory}. {@code PositionExchange} fetches acknowledgements that are stuck behind data.
  *   <li>Entry: {@code EntryStreams} owns the {@code EntryStream}s. A stream's {@code RouteSearch} gets routes from {@code
  *       RouteSelector}, their timing from {@code RouteAttempts}, and circuits from {@code CircuitPool}. {@code StreamSteering}
  *       moves open streams to better routes, from what {@code TransferGauge} and {@code StreamActivity} observe.

@@ -187,7 +187,7 @@ class PathStreamsTest {
         awaitRoute(pair, UPPER, 5);
         network.run(2);
         pair.client.vanish();
-        network.await("the end", 120, () -> pair.atEntry.stream.finished);
+        network.await("the end", 120, () -> pair.atEntry.stream.isFinished());
     }
 
     /** The first downloads borrow much, and must return it when the later ones need the memory. */

@@ -1,0 +1,75 @@
+package egoist.node.stream.internal;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides when the two ends of a stream exchange their positions on a second circuit. An end whose application does not
+ * read cannot read its own circuit either, so acknowledgements and keep-alives get stuck behind the data. The client's
+ * node then sends a {@link FrameType#RESUME} with its position on another circuit, and no {@link FrameType#START}.
+ */
+final class PositionExchange {
+    private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** How long a relay goes unchecked while the client does not read, so that no keep-alive can arrive. */
+    private static final long UNCHECKED_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final StreamEnd stream;
+
+    /** The position that this end has last sent on a second circuit. */
+    private long offeredPosition;
+
+    /** The last offered position that the other end is known to have got. */
+    private long confirmedPosition;
+
+    /** When the other end's position may next be fetched, and the pause that has led to that time. */
+    private long fetchNanos;
+
+    private long pauseNanos;
+
+    /** When the route was last known to work, or the client last read. */
+    private long checkedNanos;
+
+    PositionExchange(StreamEnd stream, long now) {
+        this.stream = stream;
+        this.fetchNanos = now;
+        this.checkedNanos = now;
+    }
+
+    /** Returns whether either end needs the other's position, or the route is due for a check. */
+    boolean isDue(long now) {
+        return (stream.isStarved() && now - fetchNanos >= 0)
+                || (stream.gauge.isPeerStarved() && stream.receiving.position() > confirmedPosition)
+                || overdueNanos(now) > 0;
+    }
+
+    /**
+     * Returns for how long a check of the route has been due. Behind a relay that has died in silence, the service's
+     * node would otherwise give up before a paused client finds out.
+     */
+    long overdueNanos(long now) {
+        long interval = Math.min(UNCHECKED_NANOS, stream.overlay.routeWaitNanos() / 2 + StreamEnd.SILENCE_NANOS);
+        return now - checkedNanos - interval;
+    }
+
+    /** Records that the route needs no check at this time. */
+    void checked(long now) {
+        checkedNanos = now;
+    }
+
+    /** Sends this end's position on a circuit on which the stream has just been requested. */
+    void offer(CircuitEnd circuit) {
+        offeredPosition = stream.receiving.position();
+        circuit.send(Output.of(FrameType.ACK, offeredPosition));
+    }
+
+    /** Takes the other end's position. If the service does not read either, the next exchange can wait. */
+    void answered(long position, long now) {
+        confirmedPosition = offeredPosition;
+        checkedNanos = now;
+        pauseNanos = position > stream.sending.acknowledged()
+                ? 0
+                : Math.min(StreamEnd.SILENCE_NANOS, Math.max(MIN_PAUSE_NANOS, 2 * pauseNanos));
+        fetchNanos = now + pauseNanos;
+        stream.acknowledge(position);
+    }
+}
