@@ -1,36 +1,81 @@
 package egoist.node.stream.relay;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A token bucket shared by several senders, which are served round-robin, one piece at a time. The caller supplies the time. Not
+ * A token bucket that several clients share equally, and the circuits of each client likewise. The caller supplies the time. Not
  * thread-safe.
  *
- * @param <K> identifies a sender
+ * <p>This is start-time fair queueing (Goyal, Vin and Cheng, SIGCOMM 1996). Each piece gets a start on a virtual clock, where the
+ * previous piece of its {@link Flow} ends, and pieces are granted in the order of their starts. A flow that has been quiet starts
+ * before the present, so a keystroke waits only for the piece that is being paid off, however many downloads there are.
+ *
+ * @param <K> identifies a client
  */
 final class FairRateLimiter<K> {
     private static final double NANOS = 1e9;
 
-    private final Map<K, Deque<Piece>> waiting = new LinkedHashMap<>();
+    /** A piece should take this long at the full rate. Shorter pieces would cost more CPU time than they save delay. */
+    private static final double PIECE_SECONDS = 0.01;
+
+    private static final int MIN_PIECE_BYTES = 512;
+
+    private final Queue<Piece<K>> waiting = new PriorityQueue<>(Comparator.comparingLong(piece -> piece.start));
+
+    /** The number of waiting pieces of each client that has any. */
+    private final Map<K, Integer> counts = new HashMap<>();
+
+    /** The virtual clock: the latest start of a granted piece. */
+    private long clock;
+
+    private volatile int pieceBytes;
     private double bytesPerSecond;
     private double burst;
     private double tokens;
-    /** The tokens of datagrams while senders wait or the bucket is empty. They accrue at half the rate. */
+    /** The tokens of datagrams while pieces wait or the bucket is empty. They accrue at half the rate. */
     private double reserve;
 
     private long lastNanos;
 
-    /** A sender's request to send a number of bytes, which either waits for tokens or has been granted. */
-    static final class Piece {
+    /** One direction of a circuit. */
+    static final class Flow<K> {
+        private final K client;
+        private final Runnable wake;
+
+        /** Where the flow's latest piece ends on the virtual clock. */
+        private long end = Long.MIN_VALUE;
+
+        /**
+         * Creates a flow that has sent nothing.
+         *
+         * @param wake is run when a piece of the flow is granted; must not block
+         */
+        Flow(K client, Runnable wake) {
+            this.client = client;
+            this.wake = wake;
+        }
+    }
+
+    /** A flow's request to send a number of bytes, which either waits for tokens or has been granted. */
+    static final class Piece<K> {
+        private final Flow<K> flow;
         private final int bytes;
+        private final long start;
         private boolean served;
 
-        private Piece(int bytes) {
+        private Piece(Flow<K> flow, int bytes, long start) {
+            this.flow = flow;
             this.bytes = bytes;
+            this.start = start;
+        }
+
+        void wake() {
+            flow.wake.run();
         }
 
         boolean isServed() {
@@ -53,11 +98,17 @@ final class FairRateLimiter<K> {
     void rate(double perSecond, double atOnce) {
         bytesPerSecond = perSecond;
         burst = atOnce;
+        pieceBytes = (int) Math.max(MIN_PIECE_BYTES, Math.min(atOnce, PIECE_SECONDS * perSecond));
+    }
+
+    /** Returns the most bytes that a flow should request at once. Needs no lock. */
+    int pieceBytes() {
+        return pieceBytes;
     }
 
     /**
      * Grants a datagram at once or not at all, because a datagram cannot wait. Datagrams may use whatever the waiting
-     * senders leave, and at least half of the rate.
+     * pieces leave, and at least half of the rate.
      */
     boolean takeNow(int bytes, long nowNanos) {
         refill(nowNanos);
@@ -78,10 +129,19 @@ final class FairRateLimiter<K> {
         lastNanos = nowNanos;
     }
 
-    Piece enqueue(K sender, int bytes) {
-        Piece piece = new Piece(bytes);
-        waiting.computeIfAbsent(sender, key -> new ArrayDeque<>()).add(piece);
+    Piece<K> enqueue(Flow<K> flow, int bytes) {
+        // A byte costs a flow as many ticks as its client has busy flows, so a client gains nothing by opening more.
+        long ticksPerByte = counts.merge(flow.client, 1, Integer::sum);
+        Piece<K> piece = new Piece<>(flow, bytes, Math.max(flow.end, clock - ticksPerByte * MIN_PIECE_BYTES));
+        flow.end = piece.start + ticksPerByte * bytes;
+        waiting.add(piece);
         return piece;
+    }
+
+    /** Returns the piece that is granted next, or null if none is waiting. */
+    @Nullable
+    Piece<K> next() {
+        return waiting.peek();
     }
 
     /**
@@ -91,17 +151,12 @@ final class FairRateLimiter<K> {
     long serve(long nowNanos) {
         refill(nowNanos);
         while (tokens > 0 && !waiting.isEmpty()) {
-            Iterator<Map.Entry<K, Deque<Piece>>> first = waiting.entrySet().iterator();
-            Map.Entry<K, Deque<Piece>> turn = first.next();
-            K next = turn.getKey();
-            Deque<Piece> pieces = turn.getValue();
-            first.remove();
-            Piece piece = pieces.remove();
-            piece.served = true;
+            Piece<K> piece = waiting.remove();
+            counts.computeIfPresent(piece.flow.client, (client, count) -> count == 1 ? null : count - 1);
+            clock = Math.max(clock, piece.start);
             tokens -= piece.bytes;
-            if (!pieces.isEmpty()) {
-                waiting.put(next, pieces); // the sender moves to the back of the queue
-            }
+            piece.served = true;
+            piece.wake();
         }
         return waiting.isEmpty() ? 0 : (long) Math.ceil((1 - tokens) / bytesPerSecond * NANOS);
     }

@@ -17,6 +17,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -47,6 +48,11 @@ public final class Relay {
     private static final long KILO = 1000;
     /** The burst size of the rate limit, as the number of seconds of traffic at the full rate. */
     private static final double BURST_SECONDS = 0.25;
+
+    /** The bounds on one wait for the rate limit. The upper one matters only if the thread of the next piece was interrupted. */
+    private static final long MIN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Legs legs;
     private final NodeThreads threads;
@@ -227,13 +233,15 @@ public final class Relay {
 
     private void copy(Joint joint, RelayPermits.Permit permit, Socket from, Socket to, LongAdder own, LongAdder all) {
         byte[] buffer = new byte[MIN_BUFFER];
+        Semaphore turn = new Semaphore(0);
+        FairRateLimiter.Flow<GlobalId> flow = new FairRateLimiter.Flow<>(joint.entry, turn::release);
         try {
             from.setSoTimeout(SILENT_MILLIS);
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
-            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+            for (int read = readPiece(in, buffer); read >= 0; read = readPiece(in, buffer)) {
                 permit.waiting.incrementAndGet();
-                awaitTurn(joint.entry, read);
+                awaitTurn(flow, turn, read);
                 out.write(buffer, 0, read);
                 permit.usedNanos = legs.nanos();
                 permit.waiting.decrementAndGet();
@@ -250,6 +258,11 @@ public final class Relay {
         }
     }
 
+    @SuppressWarnings("GuardedBy") // pieceBytes needs no lock
+    private int readPiece(InputStream in, byte[] buffer) throws IOException {
+        return in.read(buffer, 0, Math.min(buffer.length, limiter.pieceBytes()));
+    }
+
     private byte[] fit(byte[] buffer, int read) {
         if (read == buffer.length && read < MAX_BUFFER && joints.size() <= MAX_BULK_CIRCUITS) {
             return new byte[read == MIN_BUFFER ? 2 * read : MAX_BUFFER];
@@ -257,15 +270,29 @@ public final class Relay {
         return read < SMALL && buffer.length > MIN_BUFFER ? new byte[MIN_BUFFER] : buffer;
     }
 
-    private void awaitTurn(GlobalId entry, int length) throws InterruptedException {
-        synchronized (limiter) {
-            FairRateLimiter.Piece piece = limiter.enqueue(entry, length);
-            long wait = limiter.serve(legs.nanos());
-            while (!piece.isServed()) {
-                TimeUnit.NANOSECONDS.timedWait(limiter, Math.max(wait, KILO * KILO));
+    /**
+     * Waits until the rate limit grants a piece. Only the thread of the next piece watches the clock, and it wakes its successor,
+     * so that hundreds of waiting circuits cost no CPU time.
+     */
+    private void awaitTurn(FairRateLimiter.Flow<GlobalId> flow, Semaphore turn, int length)
+            throws InterruptedException {
+        FairRateLimiter.Piece<GlobalId> piece = null;
+        while (true) {
+            long wait;
+            synchronized (limiter) {
+                piece = piece == null ? limiter.enqueue(flow, length) : piece;
                 wait = limiter.serve(legs.nanos());
-                limiter.notifyAll();
+                turn.drainPermits();
+                FairRateLimiter.Piece<GlobalId> next = limiter.next();
+                if (piece.isServed()) {
+                    if (next != null) {
+                        next.wake();
+                    }
+                    return;
+                }
+                wait = next == piece ? Math.max(wait, MIN_WAIT_NANOS) : MAX_WAIT_NANOS;
             }
+            boolean unusedWoken = turn.tryAcquire(wait, TimeUnit.NANOSECONDS);
         }
     }
 

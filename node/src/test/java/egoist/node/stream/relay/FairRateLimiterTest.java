@@ -6,37 +6,88 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FairRateLimiterTest {
     private static final int PIECE = 1000;
 
-    @Test
-    void aHeavySenderGetsNoMoreTurnsThanALightOne() {
-        FairRateLimiter<String> limiter = new FairRateLimiter<>(PIECE, PIECE, 0);
-        List<FairRateLimiter.Piece> greedy = new ArrayList<>();
-        for (int i = 0; i < 10; i++) {
-            greedy.add(limiter.enqueue("greedy", PIECE));
+    private static FairRateLimiter.Flow<String> flow(String client) {
+        return new FairRateLimiter.Flow<>(client, () -> {});
+    }
+
+    /** A circuit that requests its next piece a pause after the previous one was granted. */
+    private static final class Sender {
+        private final String client;
+        private final FairRateLimiter.Flow<String> flow;
+        private final int bytes;
+        private final int pauseMillis;
+        private FairRateLimiter.Piece<String> piece;
+        private long dueMillis;
+        private long sent;
+        private long longestWaitMillis;
+
+        Sender(String client, int bytes, int pauseMillis) {
+            this.client = client;
+            this.flow = flow(client);
+            this.bytes = bytes;
+            this.pauseMillis = pauseMillis;
         }
-        FairRateLimiter.Piece modest = limiter.enqueue("modest", PIECE);
-        limiter.serve(0);
-        assertTrue(greedy.get(0).isServed());
-        assertFalse(modest.isServed());
-        long wait = limiter.serve(0);
-        assertTrue(wait > 0);
-        limiter.serve(wait);
-        assertTrue(modest.isServed(), "next after the first");
-        assertFalse(greedy.get(1).isServed());
+
+        void step(FairRateLimiter<String> limiter, long millis) {
+            if (piece != null && piece.isServed()) {
+                sent += bytes;
+                longestWaitMillis = Math.max(longestWaitMillis, millis < 2000 ? 0 : millis - dueMillis);
+                dueMillis = millis + pauseMillis;
+                piece = null;
+            }
+            if (piece == null && millis >= dueMillis) {
+                piece = limiter.enqueue(flow, bytes);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    void clientsAndTheirCircuitsGetEqualSharesAndAKeystrokeWaitsForOnePiece(int seed) {
+        Random random = new Random(seed);
+        int rate = 250_000 << random.nextInt(3);
+        FairRateLimiter<String> limiter = new FairRateLimiter<>(rate, 66_000, 0);
+        List<String> clients = List.of("a", "b", "c").subList(0, 1 + seed % 3);
+        List<Sender> downloads = new ArrayList<>();
+        for (String client : clients) {
+            for (int count = 1 + random.nextInt(24); count > 0; count--) {
+                downloads.add(new Sender(client, limiter.pieceBytes() / (1 + random.nextInt(2)), 0));
+            }
+        }
+        Sender typing = new Sender("a", 60, 150);
+        for (long millis = 0; millis < 60_000; millis++) {
+            typing.step(limiter, millis);
+            for (Sender download : downloads) {
+                download.step(limiter, millis);
+            }
+            limiter.serve(TimeUnit.MILLISECONDS.toNanos(millis));
+        }
+        assertTrue(typing.longestWaitMillis <= 12, "a keystroke waited " + typing.longestWaitMillis + " ms");
+        for (Sender download : downloads) {
+            long siblings = downloads.stream()
+                    .filter(other -> other.client.equals(download.client))
+                    .count();
+            double share = 60.0 * rate / clients.size() / (double) siblings;
+            assertEquals(share, (double) download.sent, 0.05 * share, download.client + " of " + siblings);
+        }
     }
 
     @Test
     void noMorePassesThanTheRate() {
         FairRateLimiter<String> limiter = new FairRateLimiter<>(PIECE, 2 * PIECE, 0);
-        List<FairRateLimiter.Piece> all = new ArrayList<>();
+        List<FairRateLimiter.Piece<String>> all = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
-            all.add(limiter.enqueue("one", PIECE));
+            all.add(limiter.enqueue(flow("one"), PIECE));
         }
         for (int second = 0; second <= 20; second++) {
             limiter.serve(TimeUnit.SECONDS.toNanos(second));
@@ -83,12 +134,12 @@ class FairRateLimiterTest {
     void datagramsGetTheWholeRateAloneAndHalfOfItBesideAStream() {
         for (boolean withStream : new boolean[] {false, true}) {
             FairRateLimiter<String> shared = new FairRateLimiter<>(1_000_000, 10_000, 0);
-            FairRateLimiter.Piece piece = null;
+            FairRateLimiter.Piece<String> piece = null;
             long datagramBytes = 0;
             long streamBytes = 0;
             for (long nanos = 0; nanos < 10_000_000_000L; nanos += 100_000) {
                 if (withStream && (piece == null || piece.isServed())) {
-                    piece = shared.enqueue("stream", 16_000);
+                    piece = shared.enqueue(flow("stream"), 16_000);
                     streamBytes += 16_000;
                 }
                 datagramBytes += shared.takeNow(1000, nanos) ? 1000 : 0;
