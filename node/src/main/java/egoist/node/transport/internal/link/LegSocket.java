@@ -145,6 +145,12 @@ public final class LegSocket extends Socket {
         return plain.getSoTimeout();
     }
 
+    /** TLS asks for this when it closes. The superclass would open a descriptor of its own to answer. */
+    @Override
+    public int getSoLinger() throws SocketException {
+        return plain.getSoLinger();
+    }
+
     @Override
     public void setSoLinger(boolean on, int seconds) throws SocketException {
         plain.setSoLinger(on, seconds);
@@ -160,5 +166,7 @@ public final class LegSocket extends Socket {
         in.close();
         out.close();
         plain.close();
+        super.close(); // any inherited method may have opened a descriptor, which only the garbage collector would
+        // close
     }
 }
