@@ -222,6 +222,7 @@ final class InboundCircuits {
                     socket().connect(
                                     new InetSocketAddress(addresses[i], port),
                                     last ? CONNECT_MILLIS : NEXT_ADDRESS_MILLIS);
+                    limitBuffers(socket());
                     return;
                 } catch (IOException e) {
                     if (last || isFinished()) {

@@ -232,6 +232,7 @@ final class OutboundStreams {
         GlobalId exit = ground.self();
         try {
             SocketApplication.configure(client.socket());
+            SocketApplication.limitBuffers(client.socket());
             client.socket().setSoTimeout(0);
             awaitKnown(to.member());
             exit = names.find(to.member());

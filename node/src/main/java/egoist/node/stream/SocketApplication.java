@@ -6,6 +6,7 @@ import egoist.node.stream.internal.Outcome;
 import egoist.node.stream.internal.StreamEnd;
 import egoist.node.stream.internal.StreamMemory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketOption;
 import java.net.SocketTimeoutException;
@@ -40,6 +41,12 @@ abstract class SocketApplication implements Application {
 
     /** How long a stream keeps its permit for large buffers while its window is full. */
     private static final long BULK_PAUSED_MILLIS = 1000;
+
+    /**
+     * The size of each kernel buffer for an application on this machine. Linux doubles the number. It would otherwise let a
+     * buffer grow to several megabytes, which a paused stream keeps.
+     */
+    private static final int LOCAL_BUFFER_BYTES = 128 * 1024;
 
     private static final long WRITE_RESULT_MILLIS = 1000;
 
@@ -81,6 +88,18 @@ abstract class SocketApplication implements Application {
         setIfSupported(socket, ExtendedSocketOptions.TCP_KEEPIDLE, KEEP_ALIVE_SECONDS);
         setIfSupported(socket, ExtendedSocketOptions.TCP_KEEPINTERVAL, KEEP_ALIVE_SECONDS);
         setIfSupported(socket, ExtendedSocketOptions.TCP_KEEPCOUNT, KEEP_ALIVE_PROBES);
+    }
+
+    /** Limits the buffers of a connected socket, unless its application is on another machine, where that would slow it. */
+    static void limitBuffers(Socket socket) throws IOException {
+        if (socket instanceof UnixConnection) {
+            return;
+        }
+        InetAddress application = socket.getInetAddress();
+        if (application.isLoopbackAddress() || application.equals(socket.getLocalAddress())) {
+            socket.setSendBufferSize(LOCAL_BUFFER_BYTES);
+            socket.setReceiveBufferSize(LOCAL_BUFFER_BYTES);
+        }
     }
 
     private static void setIfSupported(Socket socket, SocketOption<Integer> option, int value) throws IOException {

@@ -320,9 +320,11 @@ public final class CircuitEnd {
         return version != StreamVersion.PLAIN;
     }
 
-    /** Returns whether streams always wait for their window. No relay can die on a direct route, and older nodes acknowledge too rarely. */
-    boolean isWindowed() {
-        return !route.isDirect() && version == StreamVersion.WINDOWED;
+    SendWindow.Kind windowKind() {
+        if (version != StreamVersion.WINDOWED) {
+            return SendWindow.Kind.AMPLE;
+        }
+        return route.isDirect() ? SendWindow.Kind.DIRECT : SendWindow.Kind.STRICT;
     }
 
     boolean isAttached() {

@@ -447,7 +447,7 @@ public final class EntryStream extends StreamEnd {
     @Override
     void maintain(long now) {
         super.maintain(now);
-        if (!gauge.isReadBlocked() || current == null || !current.circuit.isWindowed()) {
+        if (!gauge.isReadBlocked() || current == null || current.circuit.windowKind() != SendWindow.Kind.STRICT) {
             exchange.checked(now);
         }
         dropBacklog(now);

@@ -12,9 +12,6 @@ final class SendWindow {
     /** The number of bytes after which a receiver acknowledges, unless it is asked to do so sooner. */
     static final int MAX_STEP = 1 << 20;
 
-    /** A window that slows no stream: the limit of a socket's send buffer on Linux, and four of the largest steps. */
-    private static final long AMPLE = 4L * MAX_STEP;
-
     private static final int STEPS = 8;
 
     /** A stream that has been idle may use one part in this many of its allowance. */
@@ -32,19 +29,38 @@ final class SendWindow {
     private long dropped;
 
     private int announcedStep = MAX_STEP;
-    private boolean strict;
+    private Kind kind = Kind.AMPLE;
+
+    /** What a window does when memory is scarce, or when acknowledgements are held up behind data. */
+    enum Kind {
+        /** The window shrinks to the memory that is left, and the sender waits, so that the stream survives its relay. */
+        STRICT(StreamMemory.OWN_WINDOW),
+        /** No relay can die, so the sender drops its oldest bytes rather than wait, or shrink its window further. */
+        DIRECT(StreamMemory.SMALL_WINDOW),
+        /**
+         * The same for version 2, which acknowledges too rarely for a small window. The size is the limit of a socket's
+         * send buffer on Linux, and four of the largest steps.
+         */
+        AMPLE(4L * MAX_STEP);
+
+        private final long minBytes;
+
+        Kind(long minBytes) {
+            this.minBytes = minBytes;
+        }
+    }
 
     SendWindow(StreamMemory memory, ReplayBuffer replay) {
         this.memory = memory;
         this.replay = replay;
     }
 
-    /**
-     * Sets whether the window shrinks to the memory that is left. Otherwise the stream gives up its oldest bytes, and with
-     * them the ability to survive the loss of its circuit.
-     */
-    void setStrict(boolean strict) {
-        this.strict = strict;
+    void setKind(Kind kind) {
+        this.kind = kind;
+    }
+
+    private boolean waits() {
+        return kind == Kind.STRICT;
     }
 
     void acknowledge(long position) {
@@ -67,9 +83,8 @@ final class SendWindow {
 
     private long size() {
         long allowance = allowance();
-        return strict
-                ? Math.min(allowance, Math.max(StreamMemory.OWN_WINDOW, allowance / INITIAL_SHARE) + recent)
-                : Math.max(allowance, AMPLE);
+        long wanted = Math.max(StreamMemory.OWN_WINDOW, allowance / INITIAL_SHARE) + recent;
+        return Math.max(kind.minBytes, kind == Kind.AMPLE ? allowance : Math.min(allowance, wanted));
     }
 
     /**
@@ -78,7 +93,7 @@ final class SendWindow {
      * @param deaf whether acknowledgements are held up behind the data of the other direction
      */
     boolean isFull(boolean deaf) {
-        return used() >= size() && (strict || !deaf);
+        return used() >= size() && (waits() || !deaf);
     }
 
     /** Dropped bytes still count, or paused streams would fill the kernel's buffers, which all connections share. */
@@ -97,7 +112,7 @@ final class SendWindow {
 
     /** What a stream has borrowed is taken back only if hundreds of later streams need it for their own buffers. */
     private boolean isExcessive(boolean deaf) {
-        boolean keepsWindow = strict || (!deaf && allowance() >= AMPLE);
+        boolean keepsWindow = waits() || (!deaf && allowance() >= kind.minBytes);
         return keepsWindow ? memory.reclaims(replay.heldBytes()) : replay.heldBytes() > allowance();
     }
 

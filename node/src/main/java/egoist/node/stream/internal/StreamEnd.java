@@ -388,7 +388,7 @@ public abstract class StreamEnd {
         current = next;
         route = next.circuit.route();
         resumable = next.circuit.isResumable();
-        sending.window.setStrict(next.circuit.isWindowed());
+        sending.window.setKind(next.circuit.windowKind());
         heardNanos = overlay.nanos();
         gauge.routeChanged(heardNanos);
     }

@@ -8,6 +8,9 @@ import java.util.Deque;
  * Divides the heap among streams. Every connection has a fixed share for its buffers, which bounds the number of
  * streams. Each stream's share includes a small window for unacknowledged data, and windows may borrow what is left. A
  * limited number of streams may use large buffers for bulk transfers.
+ *
+ * <p>The window of a paused stream also lies in the kernel's socket buffers along its route, which count as the nodes'
+ * memory. Windows therefore share a second budget, which does not grow with the heap.
  */
 public final class StreamMemory {
     /** Size of a bulk stream's read buffer: seven frames, whose TLS records the JDK writes in one system call (at most 128 KiB). */
@@ -19,7 +22,14 @@ public final class StreamMemory {
     /** The window that a stream has even if no memory is left to borrow: two frames. */
     static final long OWN_WINDOW = 32 * 1024;
 
+    /** The window that a stream has beyond the budget for the kernel's buffers, if its route is direct or the heap has room. */
+    static final long SMALL_WINDOW = 128 * 1024;
+
     private static final long MIB = 1 << 20;
+
+    /** The budget for what this node's windows may leave in the kernels' buffers. */
+    private static final long KERNEL_BYTES = 112 * MIB;
+
     /**
      * The heap reserved for each connection: its frame, TLS and read buffers when it is stalled in both directions.
      */
@@ -30,8 +40,6 @@ public final class StreamMemory {
     private static final long RESERVED_BYTES = 48 * MIB;
 
     private static final long MIN_REPLAY_BYTES = 4 * MIB;
-    /** The largest window. It exceeds what a route can usefully hold. */
-    private static final long MAX_WINDOW = 96 * MIB;
 
     /** The number of equal slices of the budget. Two thirds of the budget are lent only as one slice to a stream. */
     private static final int SLICES = 128;
@@ -88,15 +96,21 @@ public final class StreamMemory {
         return replayBytes + (long) (spare.size() + more) * LARGE_BUFFER <= replayLimit;
     }
 
-    /**
-     * Returns the largest window of a stream that holds that many bytes now. Paused streams do not return what they have
-     * borrowed, so only a third of the budget goes to whichever streams ask first, and each gets half of its remainder.
-     */
+    /** Returns the largest window of a stream that holds that many bytes now. */
     long allowance(long heldBytes) {
-        long free = replayLimit - (replayBytes - heldBytes);
-        long slice = Math.min(replayLimit / SLICES, free / LAST_SLICES);
-        long surplus = Math.max(0, free - replayLimit / 3 * 2) / 2;
-        return Math.max(OWN_WINDOW, Math.min(MAX_WINDOW, slice + surplus));
+        long loan = Math.min(loan(replayLimit, heldBytes), Math.max(SMALL_WINDOW, loan(KERNEL_BYTES, heldBytes)));
+        return Math.max(OWN_WINDOW, loan);
+    }
+
+    /**
+     * Returns what a budget lends to a stream. Paused streams do not return what they have borrowed, so only a third of
+     * the budget goes to whichever streams ask first, and each gets half of its remainder.
+     */
+    private long loan(long budget, long heldBytes) {
+        long free = budget - (replayBytes - heldBytes);
+        long slice = Math.min(budget / SLICES, free / LAST_SLICES);
+        long surplus = Math.max(0, free - budget / 3 * 2) / 2;
+        return slice + surplus;
     }
 
     /**
