@@ -10,6 +10,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,35 @@ class SocketApplicationTest {
         assertTrue(atNode.getKeepAlive());
         atNode.close();
         assertThrows(SocketException.class, () -> atApplication.getInputStream().read());
+    }
+
+    @Test
+    void onlyTheSocketOfALocalApplicationGetsFixedBuffers() throws IOException {
+        List<Integer> sizes = new ArrayList<>();
+        for (String application : List.of("192.0.2.1", "192.0.2.2", "127.0.0.5")) {
+            InetAddress own = InetAddress.getByName("192.0.2.1");
+            InetAddress other = InetAddress.getByName(application);
+            int before = sizes.size();
+            try (Socket socket = new Socket() {
+                @Override
+                public InetAddress getInetAddress() {
+                    return other;
+                }
+
+                @Override
+                public InetAddress getLocalAddress() {
+                    return own;
+                }
+
+                @Override
+                public synchronized void setSendBufferSize(int size) {
+                    sizes.add(size);
+                }
+            }) {
+                SocketApplication.limitBuffers(socket);
+            }
+            assertEquals(application.equals("192.0.2.2") ? 0 : 1, sizes.size() - before, application);
+        }
     }
 
     @Test
