@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The socket of one stream connection (<em>leg</em>). It checks whether the first input is a refusal record before TLS
  * reads it, and can batch its output.
+ *
+ * <p>It must override every method that TLS calls. An inherited one would open a second descriptor, which only the garbage
+ * collector closes.
  */
 public final class LegSocket extends Socket {
     private final Socket plain;
@@ -145,7 +148,6 @@ public final class LegSocket extends Socket {
         return plain.getSoTimeout();
     }
 
-    /** TLS asks for this when it closes. The superclass would open a descriptor of its own to answer. */
     @Override
     public int getSoLinger() throws SocketException {
         return plain.getSoLinger();
@@ -154,6 +156,11 @@ public final class LegSocket extends Socket {
     @Override
     public void setSoLinger(boolean on, int seconds) throws SocketException {
         plain.setSoLinger(on, seconds);
+    }
+
+    @Override
+    public void shutdownInput() throws IOException {
+        plain.shutdownInput();
     }
 
     @Override
@@ -166,7 +173,5 @@ public final class LegSocket extends Socket {
         in.close();
         out.close();
         plain.close();
-        super.close(); // any inherited method may have opened a descriptor, which only the garbage collector would
-        // close
     }
 }
