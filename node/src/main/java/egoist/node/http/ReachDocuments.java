@@ -59,10 +59,10 @@ final class ReachDocuments {
         return member == null ? "" : member.name();
     }
 
-    /** Adds the members for which streams or flows from this node wait, with the reason of the oldest. */
+    /** Adds the members for which streams or flows from this node lack a route, with the reason of the oldest. */
     private static void waiting(ArrayNode array, List<WaitingStream> streams) {
         streams.stream()
-                .filter(WaitingStream::startsHere)
+                .filter(WaitingStream::needsRoute)
                 .collect(Collectors.groupingBy(WaitingStream::id, LinkedHashMap::new, Collectors.toList()))
                 .forEach((id, all) -> array.addObject()
                         .put("id", id)

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -166,7 +167,7 @@ final class Forwards {
     }
 
     private static ServerSocket bind(Endpoint at) throws IOException {
-        ServerSocket server = new ServerSocket();
+        ServerSocket server = ServerSocketChannel.open().socket(); // only a channel shows that its client has hung up
         try {
             server.setReuseAddress(true);
             server.bind(new InetSocketAddress(at.host(), at.port()), BACKLOG);

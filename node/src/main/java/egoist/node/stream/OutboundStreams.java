@@ -114,6 +114,13 @@ final class OutboundStreams {
         }
 
         @Override
+        void idle() {
+            if (isDropped()) {
+                core.run(stream()::abandon);
+            }
+        }
+
+        @Override
         public void opened() {
             long micros = TimeUnit.NANOSECONDS.toMicros(ground.legs().nanos() - beganNanos);
             registry.opened(stream().route());
@@ -361,6 +368,11 @@ final class OutboundStreams {
             throw new StreamFailure(
                     client.stream().isRefusedAtLimit() ? StreamFailure.Reason.BUSY : StreamFailure.Reason.UNREACHABLE,
                     whyNoRoute(client.stream()));
+        }
+        if (outcome == Outcome.DISPLACED) {
+            String text = "a silent, half-closed connection to " + label
+                    + " was reset for one to another service, because limits.streams or a relay's limits.relayed was reached";
+            registry.failed(exit, from, to.toString(), outcome.label(), text);
         }
         if (outcome == Outcome.LOST || outcome == Outcome.DENIED) {
             boolean exitRuns = !client.stream().isEndedByExit() && names.isAlive(exit) && !ground.denies(exit);

@@ -24,13 +24,11 @@ import org.jspecify.annotations.Nullable;
  * {@link #pump}, and the threads that read from the other node write to the socket.
  */
 abstract class SocketApplication implements Application {
-    /**
-     * The TCP keep-alive interval; the next constant is the number of probes. Together they detect a vanished
-     * application after 15 minutes, about when TCP would give up on unsent data.
-     */
     private static final int KEEP_ALIVE_SECONDS = 60;
 
-    private static final int KEEP_ALIVE_PROBES = 14;
+    /** The silence after which an application's machine counts as gone. TCP gives up on unsent data after about as long. */
+    private static final int VANISHED_SECONDS = 15 * 60;
+
     /**
      * The idle time after which a stream releases its large buffers. By then a keep-alive has also shrunk the buffers
      * of the connection to the other node.
@@ -48,6 +46,12 @@ abstract class SocketApplication implements Application {
      */
     private static final int LOCAL_BUFFER_BYTES = 128 * 1024;
 
+    /** The keep-alive interval of a connection that is not being read, and whose application may thus have left unnoticed. */
+    private static final int IDLE_KEEP_ALIVE_SECONDS = 10;
+
+    /** The interval between the calls of {@link #idle}. */
+    private static final long IDLE_MILLIS = 2000;
+
     private static final long WRITE_RESULT_MILLIS = 1000;
 
     final CoreLock core;
@@ -60,6 +64,7 @@ abstract class SocketApplication implements Application {
     private volatile boolean endedNormally;
     private volatile @Nullable Outcome outcome;
     private volatile boolean resetSeenByWriter;
+    private volatile boolean outputEnded;
 
     @GuardedBy("writing")
     private boolean greeted;
@@ -77,6 +82,9 @@ abstract class SocketApplication implements Application {
     /** Called once when the service is connected, before any data are written to the socket. */
     abstract void greet() throws IOException;
 
+    /** Called every few seconds by the reading thread, without the lock, while it has nothing to read or no room for it. */
+    void idle() {}
+
     /**
      * Sets the options of an application's socket. The linger time is 0, so that the connection is reset even if this
      * process is killed.
@@ -85,9 +93,13 @@ abstract class SocketApplication implements Application {
         socket.setSoLinger(true, 0);
         socket.setTcpNoDelay(true);
         socket.setKeepAlive(true);
-        setIfSupported(socket, ExtendedSocketOptions.TCP_KEEPIDLE, KEEP_ALIVE_SECONDS);
-        setIfSupported(socket, ExtendedSocketOptions.TCP_KEEPINTERVAL, KEEP_ALIVE_SECONDS);
-        setIfSupported(socket, ExtendedSocketOptions.TCP_KEEPCOUNT, KEEP_ALIVE_PROBES);
+        setKeepAlive(socket, KEEP_ALIVE_SECONDS);
+    }
+
+    private static void setKeepAlive(Socket socket, int seconds) throws IOException {
+        setIfSupported(socket, ExtendedSocketOptions.TCP_KEEPCOUNT, VANISHED_SECONDS / seconds - 1);
+        setIfSupported(socket, ExtendedSocketOptions.TCP_KEEPIDLE, seconds);
+        setIfSupported(socket, ExtendedSocketOptions.TCP_KEEPINTERVAL, seconds);
     }
 
     /** Limits the buffers of a connected socket, unless its application is on another machine, where that would slow it. */
@@ -134,18 +146,42 @@ abstract class SocketApplication implements Application {
             while (awaitDemand(stream)) {
                 read(stream);
             }
+            releaseBuffer();
+            while (!done.await(IDLE_MILLIS, TimeUnit.MILLISECONDS)) {
+                idle();
+            }
         } catch (IOException e) {
             act(stream, () -> stream.abort(Outcome.RESET));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             core.run(() -> stream.abort(Outcome.STOPPED));
         } finally {
-            buffer = null;
-            if (bulk) {
-                core.run(memory::endBulk);
-            }
+            releaseBuffer();
         }
         return awaitOutcome();
+    }
+
+    private void releaseBuffer() {
+        buffer = null;
+        if (bulk) {
+            bulk = false;
+            core.run(memory::endBulk);
+        }
+    }
+
+    /** Returns whether the kernel has dropped the connection. Only {@link #idle} may call it. */
+    boolean isDropped() {
+        if (!writing.tryLock()) {
+            return false; // the write in progress would fail
+        }
+        try {
+            setKeepAlive(socket, IDLE_KEEP_ALIVE_SECONDS);
+            return !outputEnded && Hangups.isDropped(socket);
+        } catch (IOException e) {
+            return false; // the socket has been closed
+        } finally {
+            writing.unlock();
+        }
     }
 
     /** Runs an action on the stream and writes the frames that result from it. */
@@ -165,10 +201,9 @@ abstract class SocketApplication implements Application {
             if (!core.call(stream::isSending)) {
                 return false;
             }
-            if (!bulk) {
-                changed.acquire();
-            } else if (!changed.tryAcquire(BULK_PAUSED_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (!changed.tryAcquire(bulk ? BULK_PAUSED_MILLIS : IDLE_MILLIS, TimeUnit.MILLISECONDS)) {
                 setBulk(false);
+                idle();
             }
         }
     }
@@ -200,11 +235,8 @@ abstract class SocketApplication implements Application {
     }
 
     private void setBulk(boolean wanted) throws IOException {
-        if (bulk) {
-            core.run(memory::endBulk);
-        }
+        releaseBuffer();
         bulk = wanted && core.call(memory::beginBulk);
-        buffer = null;
         socket.setSoTimeout(bulk ? BULK_IDLE_MILLIS : 0);
     }
 
@@ -259,6 +291,7 @@ abstract class SocketApplication implements Application {
     }
 
     boolean deliverEnd() {
+        outputEnded = true;
         return write(() -> socket.shutdownOutput());
     }
 

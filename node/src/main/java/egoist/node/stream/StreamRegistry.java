@@ -2,6 +2,7 @@ package egoist.node.stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.identity.GlobalId;
+import egoist.node.stream.internal.Outcome;
 import egoist.node.stream.internal.StreamEnd;
 import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.rule.StreamRules;
@@ -30,6 +31,7 @@ final class StreamRegistry {
     private static final int MAX_FAILURES = 200;
 
     private final StreamGround ground;
+    private final CoreLock core;
     private final int capacity;
     private final ReachedLimits limits;
     private final AtomicLong numbers = new AtomicLong();
@@ -49,8 +51,9 @@ final class StreamRegistry {
      *
      * @param capacity the number of streams that fit into the heap
      */
-    StreamRegistry(StreamGround ground, int capacity) {
+    StreamRegistry(StreamGround ground, CoreLock core, int capacity) {
         this.ground = ground;
+        this.core = core;
         this.capacity = capacity;
         this.limits = new ReachedLimits(ground);
     }
@@ -90,6 +93,16 @@ final class StreamRegistry {
 
         void track(StreamEnd end) {
             stream = end;
+        }
+
+        /** All members' streams to one service of this node count as streams to the same service. */
+        private boolean hasServiceOf(Line other) {
+            return role == other.role && service == other.service && (role == Role.EXIT || peer.equals(other.peer));
+        }
+
+        private long displaceableNanos() {
+            StreamEnd now = stream;
+            return now == null ? 0 : now.displaceableNanos();
         }
 
         void pin() {
@@ -172,19 +185,40 @@ final class StreamRegistry {
         leaving = true;
     }
 
-    /** Registers a new stream. Returns null if the limit on streams is reached. */
+    /**
+     * Registers a new stream. At the limit on streams, it displaces the half-closed stream to another service that has been
+     * silent longest. Returns null if there is none. The caller must not hold the {@link CoreLock}.
+     */
     @Nullable
     Line begin(Role role, GlobalId peer, int service, String from) {
         Line line = new Line(number(), role, peer, service, from);
         synchronized (open) {
-            if (open.size() >= maxStreams()) {
-                limits.reached(
-                        "this node refuses streams, because it has reached limits.streams (" + maxStreams() + ")");
-                return null;
+            if (open.size() < maxStreams()) {
+                open.add(line);
+                return line;
             }
+        }
+        boolean admitted = core.call(() -> displaceOther(line));
+        limits.reached("this node " + (admitted ? "resets half-closed" : "refuses")
+                + " streams, because it has reached limits.streams (" + maxStreams() + ")");
+        return admitted ? line : null;
+    }
+
+    private boolean displaceOther(Line line) {
+        Line victim = open.stream()
+                .filter(other -> !other.hasServiceOf(line) && other.displaceableNanos() > 0)
+                .max(Comparator.comparingLong(Line::displaceableNanos))
+                .orElse(null);
+        StreamEnd displaced = victim == null ? null : victim.stream;
+        if (victim == null || displaced == null) {
+            return false;
+        }
+        synchronized (open) {
+            end(victim);
             open.add(line);
         }
-        return line;
+        displaced.cut(Outcome.DISPLACED);
+        return true;
     }
 
     void end(Line line) {

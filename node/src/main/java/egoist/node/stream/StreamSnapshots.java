@@ -4,6 +4,7 @@ import egoist.node.identity.GlobalId;
 import egoist.node.stream.flow.internal.Carrier;
 import egoist.node.stream.internal.EntryStream;
 import egoist.node.stream.internal.EntryStreams;
+import egoist.node.stream.internal.Stall;
 import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.relay.Relay;
 import egoist.node.stream.way.Way;
@@ -14,6 +15,7 @@ import egoist.node.view.CarriedFlows;
 import egoist.node.view.route.internal.WaitingStream;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -89,20 +91,32 @@ final class StreamSnapshots {
                 MeasuredRoutes.of(entries.ranking().report(clock.getAsLong()), detours));
     }
 
-    /** Returns the streams without a route. */
+    /** Returns the streams that cannot go on, oldest first. */
     Stream<WaitingStream> waiting(Function<EntryStream, String> whyNoRoute) {
         List<StreamRegistry.Line> lines = registry.open();
-        core.run(() ->
-                lines.removeIf(line -> line.stream() == null || !line.stream().isWaiting()));
-        return lines.stream()
-                .map(line -> new WaitingStream(
-                        line.number(),
-                        line.role() == StreamRegistry.Role.ENTRY,
-                        line.peer().toString(),
-                        ground.name(line.peer()),
-                        line.stream() instanceof EntryStream entry
-                                ? whyNoRoute.apply(entry)
-                                : ground.label(line.peer()) + " has not resumed it"));
+        Map<StreamRegistry.Line, Stall> stalls = new LinkedHashMap<>();
+        core.run(() -> lines.forEach(line -> Stream.ofNullable(line.stream())
+                .flatMap(stream -> Stream.ofNullable(stream.stall()))
+                .forEach(stall -> stalls.put(line, stall))));
+        return stalls.entrySet().stream().map(one -> waiting(one.getKey(), one.getValue(), whyNoRoute));
+    }
+
+    private WaitingStream waiting(StreamRegistry.Line line, Stall stall, Function<EntryStream, String> whyNoRoute) {
+        boolean entry = line.role() == StreamRegistry.Role.ENTRY;
+        String other = ground.label(line.peer());
+        String reason = switch (stall) {
+            case ROUTE ->
+                line.stream() instanceof EntryStream own ? whyNoRoute.apply(own) : other + " has not resumed it";
+            case PREVIOUS_ROUTE -> "data from " + other + " are stuck on the previous route";
+            case DELIVERY -> "the data for " + other + " do not arrive";
+            case SECOND_CIRCUIT ->
+                "acknowledgements wait behind unread data, and no second connection with " + other + " opens";
+            case CONNECTING -> "the service has not accepted the connection";
+            case LOCAL_READER -> entry ? "the client does not read" : "the service does not read";
+            case REMOTE_READER -> entry ? "the service does not read" : "the client does not read";
+        };
+        return new WaitingStream(
+                line.number(), entry && stall.isInNetwork(), line.peer().toString(), ground.name(line.peer()), reason);
     }
 
     private Carried.Stream stream(StreamRegistry.Line line) {

@@ -115,7 +115,7 @@ public final class Streams implements AutoCloseable {
             Supplier<LinkGraph> links) {
         this.ground = ground;
         this.writers = new WriterPool(ground.selfName());
-        this.registry = new StreamRegistry(ground, memory.capacity());
+        this.registry = new StreamRegistry(ground, core, memory.capacity());
         NameMemory pinned = new NameMemory(ground.settings().dataDirectory().resolve(NAMES));
         this.names =
                 new MemberNames(ground.members(), ground.legs()::certifiedName, pinned, ground.legs()::recordedNames);
@@ -393,7 +393,7 @@ public final class Streams implements AutoCloseable {
     }
 
     /**
-     * Returns the streams and UDP flows that wait for a route.
+     * Returns the streams and UDP flows that cannot go on, with the reasons.
      *
      * @hidden
      */

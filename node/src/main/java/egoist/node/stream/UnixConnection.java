@@ -136,6 +136,11 @@ final class UnixConnection extends Socket {
     }
 
     @Override
+    public SocketChannel getChannel() {
+        return channel;
+    }
+
+    @Override
     public InputStream getInputStream() {
         return input;
     }

@@ -47,7 +47,12 @@ final class CircuitPool implements CircuitEnd.Owner {
     private final Set<CircuitEnd> circuits = new LinkedHashSet<>();
     private final Map<Key, Lane> lanes = new LinkedHashMap<>();
 
+    /** The requests that get the place of a circuit as soon as its stream has released it. */
+    private final Map<CircuitEnd, Successor> successors = new LinkedHashMap<>();
+
     private record Key(GlobalId exit, StreamRoute route) {}
+
+    private record Successor(Key key, Waiter waiter) {}
 
     /** Receives the successes, failures and round-trip times that the pool observes on each route. */
     interface Listener {
@@ -150,7 +155,16 @@ final class CircuitPool implements CircuitEnd.Owner {
         }
     }
 
+    /**
+     * Requests the place that a circuit has at a full relay, ahead of all other requests. The waiter gets the circuit itself if
+     * that has the right route, and otherwise a new one once the old one has closed.
+     */
+    void requestInPlaceOf(CircuitEnd circuit, GlobalId exit, StreamRoute route, Waiter waiter) {
+        successors.put(circuit, new Successor(new Key(exit, route), waiter));
+    }
+
     void cancel(GlobalId exit, StreamRoute route, Waiter waiter) {
+        successors.values().remove(new Successor(new Key(exit, route), waiter));
         lane(exit, route).waiters.remove(waiter);
     }
 
@@ -190,7 +204,16 @@ final class CircuitPool implements CircuitEnd.Owner {
 
     @Override
     public void idle(CircuitEnd circuit) {
-        lane(circuit.peer(), circuit.route()).offer(circuit);
+        Lane lane = lane(circuit.peer(), circuit.route());
+        Successor next = successors.get(circuit);
+        if (next == null) {
+            lane.offer(circuit);
+        } else if (next.key.equals(lane.key)) {
+            successors.remove(circuit);
+            next.waiter.granted(circuit);
+        } else {
+            circuit.close();
+        }
     }
 
     @Override
@@ -202,6 +225,12 @@ final class CircuitPool implements CircuitEnd.Owner {
     public void closed(CircuitEnd circuit) {
         circuits.remove(circuit);
         lane(circuit.peer(), circuit.route()).idle.remove(circuit);
+        Successor next = successors.remove(circuit);
+        if (next != null) {
+            Lane lane = lane(next.key.exit, next.key.route);
+            lane.waiters.addFirst(next.waiter);
+            lane.dial();
+        }
     }
 
     /** Closes circuits that are dead or have long been unused, and pings the other idle ones. */

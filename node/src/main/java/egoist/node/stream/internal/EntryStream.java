@@ -9,6 +9,7 @@ import egoist.node.stream.way.Way;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +23,11 @@ public final class EntryStream extends StreamEnd {
     /** The timeout for moving a stream to a faster route while its current route still works. */
     private static final long OPTIONAL_MOVE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** The time after which a new stream is shown as waiting for a route. */
-    private static final long OPENING_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /**
+     * How long the data of a client that has left wait for a service that does not read. Linux keeps the unsent data of a closed
+     * socket for about as long.
+     */
+    private static final long ABANDONED_NANOS = TimeUnit.MINUTES.toNanos(6);
 
     private static final String NO_ANSWER = "no answer";
 
@@ -43,6 +47,9 @@ public final class EntryStream extends StreamEnd {
      * this time would not speed up the stream.
      */
     private long connectingUntilNanos;
+
+    /** Whether the client's socket no longer exists, although the client may have sent all its data. */
+    private boolean abandoned;
 
     private boolean droppedBacklog;
     private volatile boolean endedByExit;
@@ -115,7 +122,12 @@ public final class EntryStream extends StreamEnd {
             search = running;
         }
         running.advance(now);
-        if (!hasOpened() && (running.isExhausted() || (atLimit && running.hasAllFailed())) && attachments.isEmpty()) {
+        if (!running.isExhausted() && !(atLimit && running.hasAllFailed())) {
+            return;
+        }
+        if (needed == Purpose.ACKNOWLEDGE && atLimit && isStarved() && receiving.isDelivering()) {
+            sending.window.stopWaiting(); // the relay runs, so the stream's own circuit probably works
+        } else if (attachments.isEmpty() && !running.displaceOther(table) && !hasOpened()) {
             finish(Outcome.UNREACHABLE);
         }
     }
@@ -127,11 +139,34 @@ public final class EntryStream extends StreamEnd {
         return (needed == Purpose.OPEN || needed == Purpose.RECOVER) && now - heardNanos > nanos;
     }
 
-    /** A new stream counts too, unless the exit is known to be connecting to the service. */
     @Override
-    public boolean isWaiting() {
-        return super.isWaiting()
-                || (!hasOpened() && isStalled(OPENING_NANOS) && overlay.nanos() - connectingUntilNanos >= 0);
+    @Nullable
+    Stall stallOfOpening() {
+        if (overlay.nanos() - connectingUntilNanos < 0) {
+            return Stall.CONNECTING;
+        }
+        return isStalled(OPENING_NANOS) ? Stall.ROUTE : null;
+    }
+
+    /** Records that the kernel has dropped the client's socket. The stream ends once the service has the client's data. */
+    public void abandon() {
+        abandoned = true;
+    }
+
+    @Override
+    boolean isHalfClosed() {
+        return abandoned || super.isHalfClosed();
+    }
+
+    private void endIfAbandoned(long now) {
+        if (!isWorking()) {
+            return;
+        }
+        if (abandoned && sending.hasEnded() && !progress.hasUndelivered() && overlay.keepsRequestOnReset(peer)) {
+            abort(Outcome.RESET);
+        } else if ((abandoned || isAborted()) && progress.silentNanos(now) > ABANDONED_NANOS) {
+            cut(Outcome.RESET);
+        }
     }
 
     /** Ends the stream as if its wait for a route had timed out. */
@@ -174,7 +209,15 @@ public final class EntryStream extends StreamEnd {
             return List.of(selector.attempt(peer, preferred));
         }
         if (purpose == Purpose.ACKNOWLEDGE) {
-            return List.of(selector.attempt(peer, route()));
+            // Any route can carry the positions, but only the stream's own shows that it still works.
+            boolean any = request.pinned() == null && exchange.overdueNanos(overlay.nanos()) <= 0;
+            return Stream.concat(
+                            Stream.of(selector.attempt(peer, route())),
+                            any
+                                    ? selector.routes(peer).stream()
+                                            .filter(one -> !one.route().equals(route()))
+                                    : Stream.empty())
+                    .toList();
         }
         StreamRoute pinned = request.pinned();
         if (pinned == null) {
@@ -350,7 +393,8 @@ public final class EntryStream extends StreamEnd {
             makeCurrent(from);
             endSearch(from);
         } else if (type == FrameType.ACK && purpose == Purpose.ACKNOWLEDGE) {
-            exchange.answered(body.getLong(), overlay.nanos());
+            exchange.answered(from.circuit, body.getLong(), overlay.nanos());
+            atLimit = false;
             stopSearch();
             updateSearch(overlay.nanos());
         } else if (type == FrameType.ACK && from.circuit.isResumable()) {
@@ -447,9 +491,8 @@ public final class EntryStream extends StreamEnd {
     @Override
     void maintain(long now) {
         super.maintain(now);
-        if (!gauge.isReadBlocked() || current == null || current.circuit.windowKind() != SendWindow.Kind.STRICT) {
-            exchange.checked(now);
-        }
+        exchange.tick(now);
+        endIfAbandoned(now);
         dropBacklog(now);
         followLinks(now);
         if (!hasOpened() && now - beganNanos > OPEN_TIMEOUT_NANOS) {

@@ -5,10 +5,12 @@ import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.way.Way;
 import egoist.node.stream.way.WayChoice;
 import egoist.node.stream.way.internal.RouteRanking;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Manages the streams that local clients open from this node, together with their routes and the encrypted connections
@@ -44,6 +46,19 @@ public final class EntryStreams {
     /** Moves the streams to an exit to its best relay. They were opened before the relays' round trips were known. */
     private void moveAll(GlobalId exit, Way route) {
         steering.moveAll(exit, route);
+    }
+
+    /** Returns the circuit over that relay of the half-closed stream to another service that has been silent longest. */
+    @Nullable
+    Attachment displaceable(GlobalId relay, EntryStream.Request by) {
+        return streams.stream()
+                .filter(other ->
+                        !other.peer.equals(by.exit()) || other.request().service() != by.service())
+                .filter(other -> other.displaceableNanos() > 0)
+                .flatMap(other -> other.attachments.stream())
+                .filter(attachment -> attachment.circuit.route().relays().contains(relay))
+                .max(Comparator.comparingLong(attachment -> attachment.stream.displaceableNanos()))
+                .orElse(null);
     }
 
     void forget(EntryStream stream) {

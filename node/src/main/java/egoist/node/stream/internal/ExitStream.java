@@ -5,6 +5,7 @@ import egoist.node.stream.circuit.Refusal;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The service's end of a stream. It answers requests from the client's node (the entry) to resume the stream, and
@@ -47,6 +48,7 @@ public final class ExitStream extends StreamEnd {
     void offer(CircuitEnd circuit) {
         attach(circuit);
         probeDue &= circuit.route().isDirect(); // the request shows that its node runs, whatever refuses a probe
+        sending.window.exchanged();
         if (hasOpened()) {
             circuit.sendAck(Output.of(FrameType.ACK, receiving.position()));
         }
@@ -91,6 +93,31 @@ public final class ExitStream extends StreamEnd {
         }
         checkFormerRoutes();
         return true;
+    }
+
+    /**
+     * A client that has sent its request and left also ends its stream by a reset. A service that is slow to read must still get
+     * the whole request, which a reset of its connection would discard. Its answer then fails, as on plain TCP.
+     */
+    @Override
+    void resetByPeer(Outcome reason) {
+        if (reason == Outcome.RESET && receiving.isComplete() && sending.isOpen()) {
+            sending.reset();
+            application().close();
+        }
+        finish(reason);
+    }
+
+    /** The client's node closes the circuit of a stream that it gives up, if the service does not read. */
+    @Override
+    boolean isHalfClosed() {
+        return super.isHalfClosed() || (current == null && (receiving.isDelivering() || !hasOpened()));
+    }
+
+    @Override
+    @Nullable
+    Stall stallOfOpening() {
+        return progress.silentNanos(overlay.nanos()) > OPENING_NANOS ? Stall.CONNECTING : null;
     }
 
     @Override

@@ -57,6 +57,11 @@ public interface Overlay {
         return true;
     }
 
+    /** Returns whether that member's version still delivers a request that has ended, if its stream is reset afterwards. */
+    default boolean keepsRequestOnReset(GlobalId member) {
+        return true;
+    }
+
     /** Returns the open members to which a hidden member keeps connections. */
     default List<GlobalId> vias(GlobalId member) {
         return List.of();

@@ -13,6 +13,9 @@ final class PositionExchange {
     /** How long a relay goes unchecked while the client does not read, so that no keep-alive can arrive. */
     private static final long UNCHECKED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** The time after which a client that accepts no data counts as paused, and the shortest pause between its exchanges. */
+    private static final long UNREAD_NANOS = TimeUnit.SECONDS.toNanos(4);
+
     private final StreamEnd stream;
 
     /** The position that this end has last sent on a second circuit. */
@@ -21,8 +24,8 @@ final class PositionExchange {
     /** The last offered position that the other end is known to have got. */
     private long confirmedPosition;
 
-    /** When the other end's position may next be fetched, and the pause that has led to that time. */
-    private long fetchNanos;
+    /** When the latest exchange ended, and the pause before the other end's position may be fetched again. */
+    private long answeredNanos;
 
     private long pauseNanos;
 
@@ -31,13 +34,18 @@ final class PositionExchange {
 
     PositionExchange(StreamEnd stream, long now) {
         this.stream = stream;
-        this.fetchNanos = now;
+        this.answeredNanos = now;
         this.checkedNanos = now;
     }
 
     /** Returns whether either end needs the other's position, or the route is due for a check. */
     boolean isDue(long now) {
-        return (stream.isStarved() && now - fetchNanos >= 0)
+        // While neither application reads, the other end cannot report that it is starved.
+        boolean bothUnread = isStrict()
+                && stream.progress.isUnread(UNREAD_NANOS, now)
+                && !stream.sending.isAcknowledged()
+                && now - answeredNanos > UNREAD_NANOS;
+        return ((stream.isStarved() || bothUnread) && now - answeredNanos >= pauseNanos)
                 || (stream.gauge.isPeerStarved() && stream.receiving.position() > confirmedPosition)
                 || overdueNanos(now) > 0;
     }
@@ -49,6 +57,17 @@ final class PositionExchange {
     long overdueNanos(long now) {
         long interval = Math.min(UNCHECKED_NANOS, stream.overlay.routeWaitNanos() / 2 + StreamEnd.SILENCE_NANOS);
         return now - checkedNanos - interval;
+    }
+
+    private boolean isStrict() {
+        return stream.current != null && stream.current.circuit.windowKind() == SendWindow.Kind.STRICT;
+    }
+
+    /** The route needs a check only while the client does not read, and only if a relay can die. */
+    void tick(long now) {
+        if (!stream.gauge.isReadBlocked() || !isStrict()) {
+            checked(now);
+        }
     }
 
     /** Records that the route needs no check at this time. */
@@ -63,13 +82,14 @@ final class PositionExchange {
     }
 
     /** Takes the other end's position. If the service does not read either, the next exchange can wait. */
-    void answered(long position, long now) {
+    void answered(CircuitEnd circuit, long position, long now) {
         confirmedPosition = offeredPosition;
-        checkedNanos = now;
+        checkedNanos = circuit.route().equals(stream.route()) ? now : checkedNanos;
+        stream.sending.window.exchanged();
         pauseNanos = position > stream.sending.acknowledged()
                 ? 0
                 : Math.min(StreamEnd.SILENCE_NANOS, Math.max(MIN_PAUSE_NANOS, 2 * pauseNanos));
-        fetchNanos = now + pauseNanos;
+        answeredNanos = now;
         stream.acknowledge(position);
     }
 }

@@ -1,5 +1,6 @@
 package egoist.node.stream.internal;
 
+import egoist.node.identity.GlobalId;
 import egoist.node.stream.path.internal.StreamRoute;
 import egoist.node.stream.way.RelayPauses;
 import java.util.HashMap;
@@ -23,6 +24,9 @@ final class RouteSearch implements CircuitPool.Waiter {
 
     private static final int MAX_IMMEDIATE_RETRIES = 4;
 
+    /** A relay may be slow to notice that a circuit has closed, and then refuses again. */
+    private static final int MAX_DISPLACED = 4;
+
     private final EntryStream stream;
     private final CircuitPool pool;
     private final Supplier<List<RouteAttempts.Try>> routes;
@@ -40,7 +44,12 @@ final class RouteSearch implements CircuitPool.Waiter {
     private @Nullable StreamRoute first;
     private long renewedNanos;
     private int immediateRetries;
+    private @Nullable FullRelay full;
+    private int displaced;
     private boolean cancelled;
+
+    /** A relay that has refused a circuit on that route because of its limit. */
+    private record FullRelay(StreamRoute route, GlobalId relay) {}
 
     /**
      * Starts a search for a circuit.
@@ -123,6 +132,9 @@ final class RouteSearch implements CircuitPool.Waiter {
     public void failed(StreamRoute route, Overlay.DialFailure failure) {
         requested.remove(route);
         failed.add(route);
+        if (failure.relayPause() == RelayPauses.Cause.BUSY && failure.cause() != null) {
+            full = new FullRelay(route, failure.cause());
+        }
         boolean mayReturn = stream.hasOpened() && !route.isDirect() && failure.relayPause() == RelayPauses.Cause.NO_WAY;
         if (failure.kind() != Overlay.DialFailure.Kind.TRANSIENT && !mayReturn) {
             attempts.exclude(route);
@@ -130,6 +142,25 @@ final class RouteSearch implements CircuitPool.Waiter {
         if (!cancelled) {
             stream.dialFailed(route, failure);
         }
+    }
+
+    /** Makes room at a full relay by ending a half-closed stream to another service. Returns false if there is none. */
+    boolean displaceOther(EntryStreams table) {
+        FullRelay at = full;
+        full = null;
+        if (at == null || displaced == MAX_DISPLACED || requested.contains(at.route)) {
+            return false;
+        }
+        Attachment victim = table.displaceable(at.relay, stream.request());
+        if (victim == null) {
+            return false;
+        }
+        displaced++;
+        failed.remove(at.route);
+        requested.add(at.route);
+        pool.requestInPlaceOf(victim.circuit, stream.peer, at.route, this);
+        victim.stream.cut(Outcome.DISPLACED);
+        return true;
     }
 
     /**

@@ -17,6 +17,18 @@ final class SendWindow {
     /** A stream that has been idle may use one part in this many of its allowance. */
     private static final int INITIAL_SHARE = 16;
 
+    /**
+     * The ticks for which a sender waits for acknowledgements that are held up behind data: 20 s. A second circuit also stays away
+     * during an outage, and what a sender drops then cannot be sent again if its relay turns out to have died.
+     */
+    private static final int MAX_STARVED_TICKS = 80;
+
+    /** The ticks after which a second circuit should have brought an acknowledgement: 6 s. */
+    private static final int OVERDUE_TICKS = 24;
+
+    /** The further ticks, a minute, for which it waits after a second circuit has shown that the receiver does not read either. */
+    private static final int UNREAD_TICKS = 240;
+
     private final StreamMemory memory;
     private final ReplayBuffer replay;
 
@@ -30,6 +42,9 @@ final class SendWindow {
 
     private int announcedStep = MAX_STEP;
     private Kind kind = Kind.AMPLE;
+
+    /** The ticks for which the window has been full, with no way for an acknowledgement to arrive. */
+    private int starvedTicks;
 
     /** What a window does when memory is scarce, or when acknowledgements are held up behind data. */
     enum Kind {
@@ -57,24 +72,48 @@ final class SendWindow {
 
     void setKind(Kind kind) {
         this.kind = kind;
+        starvedTicks = 0;
     }
 
     private boolean waits() {
-        return kind == Kind.STRICT;
+        return kind == Kind.STRICT && starvedTicks < MAX_STARVED_TICKS;
+    }
+
+    /** Returns whether the sender waits for a second circuit that does not come. */
+    boolean lacksSecondCircuit() {
+        return waits() && starvedTicks >= OVERDUE_TICKS;
+    }
+
+    /** Notes that a second circuit works. Must be called before its acknowledgement, if there is one, is passed on. */
+    void exchanged() {
+        starvedTicks = -UNREAD_TICKS;
+    }
+
+    /** Notes that no second circuit can be had. The sender then goes on as on a direct route. */
+    void stopWaiting() {
+        starvedTicks = MAX_STARVED_TICKS;
     }
 
     void acknowledge(long position) {
-        recent += Math.max(0, position - acknowledged);
-        acknowledged = Math.max(acknowledged, position);
+        if (position > acknowledged) {
+            recent += position - acknowledged;
+            acknowledged = position;
+            starvedTicks = Math.max(0, starvedTicks);
+        }
     }
 
     long acknowledged() {
         return acknowledged;
     }
 
-    /** Lets the recent rate decay. Must be called four times a second. */
-    void tick() {
+    /**
+     * Lets the recent rate decay, and counts the time without acknowledgements. Must be called four times a second.
+     *
+     * @param unread whether the local application keeps this end from reading its circuit
+     */
+    void tick(boolean unread) {
         recent -= recent / 4;
+        starvedTicks = unread && used() >= size() ? Math.min(MAX_STARVED_TICKS, starvedTicks + 1) : 0;
     }
 
     private long allowance() {

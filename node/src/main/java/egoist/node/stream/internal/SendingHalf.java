@@ -84,6 +84,10 @@ final class SendingHalf {
         return sentBytes;
     }
 
+    boolean hasRoomToOpen() {
+        return replay.heldBytes() < FrameType.MAX_BODY;
+    }
+
     /** Returns whether the network has accepted all data on that circuit. */
     boolean isWrittenTo(Attachment out) {
         return out.outPosition == replay.end() && !out.circuit.isWritingData();
@@ -120,6 +124,11 @@ final class SendingHalf {
     /** Returns the position up to which the other end has acknowledged the data. */
     long acknowledged() {
         return window.acknowledged();
+    }
+
+    /** Returns whether the other node has received all data so far, and their end if they have ended. */
+    boolean isAcknowledged() {
+        return acknowledged() == endPosition();
     }
 
     /** Returns the position at which a new circuit continues: the oldest unacknowledged one that is still kept. */

@@ -29,6 +29,12 @@ public abstract class StreamEnd {
      */
     private static final long LATE_RESET_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** The time after which a new stream is shown as waiting. */
+    static final long OPENING_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** The silence after which a half-closed stream may have to give way at a limit. */
+    private static final long DISPLACEABLE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private static final int MAX_ATTACHMENTS = 8;
 
     /** More than any window. An application that goes on writing without reading would never reach the reset. */
@@ -46,6 +52,7 @@ public abstract class StreamEnd {
 
     final SendingHalf sending;
     final ReceivingHalf receiving = new ReceivingHalf();
+    final StreamProgress progress;
 
     private final Application application;
     /** The circuit on which this end sends; null while the stream has no route. */
@@ -81,6 +88,7 @@ public abstract class StreamEnd {
         this.application = application;
         this.sending = new SendingHalf(memory);
         this.heardNanos = overlay.nanos();
+        this.progress = new StreamProgress(this, heardNanos);
     }
 
     /** Returns whether the stream has reached its service, even if it has ended since. */
@@ -101,6 +109,9 @@ public abstract class StreamEnd {
     /** Called while acknowledgements in either direction are held up behind data, so that the entry can relieve them. */
     void starved() {}
 
+    /** Returns what a stream that has not reached its service is waiting for, or null if the stream is still new. */
+    abstract @Nullable Stall stallOfOpening();
+
     /** Removes the finished stream from the node's set of streams. */
     abstract void forget();
 
@@ -108,11 +119,12 @@ public abstract class StreamEnd {
 
     /**
      * Returns whether the application's next data should be read, which is the case once all earlier data have been
-     * written to the network and the window has room.
+     * written to the network and the window has room. A little is read before the stream opens, which also shows whether
+     * the client has ended its request.
      */
     public boolean wantsData() {
         boolean written = current != null && sending.isWrittenTo(current);
-        return isSending() && (hasOpened() ? written && !sending.window.isFull(isDeaf()) : sentBytes() == 0);
+        return isSending() && (hasOpened() ? written && !sending.window.isFull(isDeaf()) : sending.hasRoomToOpen());
     }
 
     /** Returns whether acknowledgements would have to wait behind the data that this end receives. */
@@ -252,10 +264,14 @@ public abstract class StreamEnd {
                 return deliver(from, type == FrameType.END, body.remaining());
             }
             case DONE -> finish(sending.isClosed() ? Outcome.CLOSED : Outcome.LOST);
-            case RESET -> finish(body.hasRemaining() ? Outcome.LOST : Outcome.RESET);
+            case RESET -> resetByPeer(body.hasRemaining() ? Outcome.LOST : Outcome.RESET);
             default -> from.circuit.close();
         }
         return Input.CONSUMED;
+    }
+
+    void resetByPeer(Outcome reason) {
+        finish(reason);
     }
 
     private void acknowledgeStep() {
@@ -466,6 +482,7 @@ public abstract class StreamEnd {
         if (overlay.denies(peer)) {
             finish(Outcome.DENIED);
         }
+        progress.tick(now);
         if (phase != Phase.OPEN) {
             return;
         }
@@ -474,7 +491,7 @@ public abstract class StreamEnd {
             // of the other node.
             heardNanos = now;
         }
-        sending.window.tick();
+        sending.window.tick(receiving.isDelivering());
         boolean writeBlocked = current != null
                 && (current.circuit.isInWrite() || (sending.window.isFull(isDeaf()) && !gauge.isPeerReadBlocked()));
         boolean reportDue = gauge.tick(sentBytes(), writeBlocked, receiving.isDelivering(), receiving.isOpen(), now);
@@ -488,10 +505,32 @@ public abstract class StreamEnd {
         } else if (!resumable && abort != null && current != null && now - abort.nanos > LATE_RESET_NANOS) {
             current.circuit.close();
         } else if (receiving.discardedBytes() > MAX_DISCARDED_BYTES && current != null) {
-            CircuitEnd blocked = current.circuit;
-            finish(Outcome.RESET);
-            blocked.close();
+            cut(Outcome.RESET);
         }
+    }
+
+    /** Ends the stream and frees its circuits. They are closed if the reset would wait behind data that nobody reads. */
+    public void cut(Outcome reason) {
+        List<Attachment> blocked = progress.hasUndelivered() ? List.copyOf(attachments) : List.of();
+        finish(reason);
+        blocked.forEach(attachment -> attachment.circuit.close());
+    }
+
+    /** Returns whether one direction has ended, or one application is gone. */
+    boolean isHalfClosed() {
+        return !sending.isOpen() || !receiving.isOpen();
+    }
+
+    /**
+     * Returns for how long the stream has been silent, if a stream to another service may take its place at a limit.
+     * Otherwise returns 0.
+     */
+    public long displaceableNanos() {
+        long now = overlay.nanos();
+        long silent = progress.silentNanos(now);
+        return silent >= DISPLACEABLE_NANOS && !isFinished() && isHalfClosed() && !progress.isInTransit(now)
+                ? silent
+                : 0;
     }
 
     /** Ends the stream without waiting for the peer. */
@@ -540,9 +579,13 @@ public abstract class StreamEnd {
         return hasOpened() && current != null && overlay.nanos() - heardNanos <= SILENCE_NANOS;
     }
 
-    /** Returns whether the stream has no working route. */
-    public boolean isWaiting() {
-        return phase == Phase.OPEN && (current == null || (!isWorking() && !hasGap()));
+    /** Returns why the stream cannot go on, or null if it can. */
+    public @Nullable Stall stall() {
+        return switch (phase) {
+            case OPENING -> stallOfOpening();
+            case OPEN -> progress.stall(overlay.nanos());
+            case FINISHED, FAILED -> null;
+        };
     }
 
     public Application application() {

@@ -4,7 +4,8 @@
  * <ul>
  *   <li>Data path: {@code StreamEnd} with its {@code SendingHalf} and {@code ReceivingHalf}, and {@code CircuitEnd}. An {@code
  *       Attachment} joins the two ends. {@code SendWindow} and {@code AckSchedule} control the flow, within the budget of {@code
- *       StreamMemory}. {@code PositionExchange} fetches acknowledgements that are stuck behind data.
+ *       StreamMemory}. {@code PositionExchange} fetches acknowledgements that are stuck behind data, and {@code StreamProgress} finds out why
+ *       a stream stands still.
  *   <li>Entry: {@code EntryStreams} owns the {@code EntryStream}s. A stream's {@code RouteSearch} gets routes from {@code
  *       RouteSelector}, their timing from {@code RouteAttempts}, and circuits from {@code CircuitPool}. {@code StreamSteering}
  *       moves open streams to better routes, from what {@code TransferGauge} and {@code StreamActivity} observe.
@@ -17,7 +18,7 @@
  * <p>No class here is thread-safe, and no method blocks. The caller holds one lock for the whole package.
  *
  * <p>Invariants: an application gets each position once and in order; it sees a normal end only after all of the other
- * application's data; and no timer but the wait for a route ends an open stream.
+ * application's data; and no timer but the wait for a route ends a stream whose applications are both still there.
  */
 @NullMarked
 package egoist.node.stream.internal;

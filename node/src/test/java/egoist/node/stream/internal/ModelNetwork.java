@@ -53,6 +53,8 @@ final class ModelNetwork {
     final Set<StreamRoute> dead = new HashSet<>();
     /** The routes whose relay is leaving and no longer offers to relay. */
     final Set<StreamRoute> leaving = new HashSet<>();
+    /** The routes on which existing connections work, but new ones get no answer. */
+    final Set<StreamRoute> firewalled = new HashSet<>();
     /** The rate limit of each limited route, in bytes per second. */
     final Map<StreamRoute, Integer> rates = new HashMap<>();
     /** What one connection on a route achieves towards the entry, in bytes per second. No node is told. */
@@ -90,6 +92,12 @@ final class ModelNetwork {
     /** Whether all streams go to the same service. Each must then have opened before the next one starts. */
     boolean oneService;
 
+    /** Whether the exit's version still delivers a request after a reset. */
+    boolean keepsRequests = true;
+
+    /** The number of circuits at which a relay refuses more. */
+    int maxRelayed = Integer.MAX_VALUE;
+
     boolean outage;
     int connectSeconds;
     int maxStreams = 1024;
@@ -112,12 +120,37 @@ final class ModelNetwork {
 
     private record Event(long dueNanos, int order, Runnable action) {}
 
+    private static final class Direction {
+        private long moved;
+        private long movedNanos;
+
+        void check(ModelSocket from, ModelSocket to, long now) {
+            long sent = from.stream.sentBytes();
+            long received = to.stream.receiving.position();
+            boolean holds = from.outcome == null && to.outcome == null && sent > received;
+            long position = sent + received + from.stream.sending.acknowledged();
+            if (!holds || position != moved) {
+                moved = position;
+                movedNanos = now;
+            } else if (now - movedNanos > TimeUnit.SECONDS.toNanos(10)) {
+                // In version 1, only the receiver can know.
+                boolean shown = from.stream.stall() != null || (!from.stream.resumable && to.stream.stall() != null);
+                assertTrue(
+                        shown,
+                        () -> "a stream stands still without a reason at " + now / 1e9 + " s; the other end has "
+                                + to.stream.stall());
+            }
+        }
+    }
+
     /** A client and its service. */
     static final class Pair {
         final ModelApp client;
         final ModelApp service;
         ModelSocket atEntry;
         ModelSocket atExit;
+        private final Direction up = new Direction();
+        private final Direction down = new Direction();
 
         private Pair(ModelApp.Plan clientPlan, ModelApp.Plan servicePlan) {
             client = new ModelApp(clientPlan);
@@ -126,6 +159,14 @@ final class ModelNetwork {
 
         boolean isDone() {
             return client.isDone() && (service.isDone() || !service.isConnected());
+        }
+
+        /** Fails if a direction has held data for over 10 s without moving, and its sender does not say why. */
+        private void checkStalls(long now) {
+            if (atEntry != null && atExit != null) {
+                up.check(atEntry, atExit, now);
+                down.check(atExit, atEntry, now);
+            }
         }
 
         Way route() {
@@ -249,6 +290,14 @@ final class ModelNetwork {
         return circuits.values().stream().filter(route::equals).count();
     }
 
+    /** Returns the circuits that count towards a relay's limit. A relay closes a circuit as soon as its entry does. */
+    int relayed(StreamRoute route) {
+        return (int) circuits.entrySet().stream()
+                .filter(one ->
+                        one.getValue().equals(route) && !one.getKey().left.isClosed())
+                .count();
+    }
+
     // The methods below advance virtual time.
 
     void after(double seconds, Runnable action) {
@@ -299,6 +348,7 @@ final class ModelNetwork {
             entries.maintain();
             exit.memory.maintain(exits.circuits());
             exits.maintain();
+            pairs.forEach(pair -> pair.checkStalls(now));
             apps.removeIf(ModelApp::isDone);
             sockets.removeIf(socket -> socket.outcome != null);
             circuitEnds.removeIf(ModelCircuit::isDone);
@@ -337,8 +387,18 @@ final class ModelNetwork {
     }
 
     private void finishDial(StreamRoute route, Overlay.Dial callback) {
+        if (!route.isDirect() && isUp(route) && relayed(route) >= maxRelayed) {
+            dials--;
+            callback.failed(new Overlay.DialFailure(
+                    Overlay.DialFailure.Kind.REJECTED,
+                    RelayPauses.Cause.BUSY,
+                    "full",
+                    route.relays().get(0)));
+            return;
+        }
+        boolean answers = isUp(route) && !firewalled.contains(route);
         boolean excluded = route.relays().stream().anyMatch(exit::excludes);
-        Overlay.DialFailure.Kind failure = !isUp(route) || excluded || !entry.running
+        Overlay.DialFailure.Kind failure = !answers || excluded || !entry.running
                 ? Overlay.DialFailure.Kind.TRANSIENT
                 : hidden && route.isDirect()
                         ? Overlay.DialFailure.Kind.REJECTED
@@ -351,7 +411,7 @@ final class ModelNetwork {
             circuitEnds.add(atEntry);
             atEntry.end = callback.connected(atEntry, version());
         } else {
-            after(isUp(route) ? 0 : 5, () -> {
+            after(answers ? 0 : 5, () -> {
                 dials--;
                 callback.failed(new Overlay.DialFailure(failure, RelayPauses.Cause.NO_WAY, failure.name()));
             });
@@ -403,6 +463,11 @@ final class ModelNetwork {
         @Override
         public boolean needsRelay(GlobalId member) {
             return hidden;
+        }
+
+        @Override
+        public boolean keepsRequestOnReset(GlobalId member) {
+            return keepsRequests;
         }
 
         @Override

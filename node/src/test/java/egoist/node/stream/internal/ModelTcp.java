@@ -96,6 +96,10 @@ final class ModelTcp {
             return unsentBytes >= bufferBytes && !reset && !closed;
         }
 
+        boolean isClosed() {
+            return closed;
+        }
+
         boolean hasSentAll() {
             return unsent.isEmpty() || reset;
         }

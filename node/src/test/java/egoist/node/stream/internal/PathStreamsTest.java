@@ -2,7 +2,6 @@ package egoist.node.stream.internal;
 
 import static egoist.node.stream.path.internal.LinkGraphs.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -172,10 +171,11 @@ class PathStreamsTest {
         List<Observed> before = List.of(pair.client.observed(), pair.service.observed());
         network.run(60);
         assertEquals(before, List.of(pair.client.observed(), pair.service.observed()));
-        assertTrue(pair.atEntry.stream.isWaiting() && pair.atExit.stream.isWaiting());
+        assertEquals(
+                List.of(Stall.ROUTE, Stall.ROUTE), List.of(pair.atEntry.stream.stall(), pair.atExit.stream.stall()));
         excluded.clear();
         awaitRoute(pair, UPPER, 15);
-        assertFalse(pair.atEntry.stream.isWaiting());
+        network.await("the first acknowledgement", 2, () -> pair.atEntry.stream.stall() == null);
     }
 
     /** The reset waits behind the client's upload, but the service's writes would fail on plain TCP. */
