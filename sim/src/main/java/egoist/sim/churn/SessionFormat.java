@@ -63,6 +63,9 @@ final class SessionFormat {
         if (name == start || name == end || start == end) {
             throw DataException.in(file, "'name', 'up' and 'down' must be three different columns");
         }
+        if (selection.value() == null) {
+            table.requireOneColumnOfNames(name);
+        }
         this.up = new TimeColumn(table.titles(), start);
         this.down = new TimeColumn(table.titles(), end);
     }

@@ -62,7 +62,7 @@ final class Column {
             if (MissingValues.contains(cell)) {
                 continue;
             }
-            boolean date = DATE_OR_TIME.matcher(cell).matches();
+            boolean date = isDateOrTime(cell);
             Amount amount = Amount.of(date ? "" : ValueScale.normalize(cell, decimal));
             if (amount.isNumber()) {
                 found[count++] = amount.number();
@@ -77,6 +77,10 @@ final class Column {
         this.cellUnit = unit;
         this.textCells = texts;
         this.dateCells = dates;
+    }
+
+    static boolean isDateOrTime(String cell) {
+        return DATE_OR_TIME.matcher(cell).matches();
     }
 
     /** Returns the columns of a table, with the cells of the given rows as their samples. Totals are left out. */

@@ -28,7 +28,10 @@ final class CountsLine {
         boolean nodesFit = nodeCount == nodes.size();
         // Some files list each link in both directions, but count it once.
         boolean linksFit = linkCount == rows || 2 * linkCount == rows;
-        boolean beyondNodes = nodeCount >= nodes.size() && linkCount > nodeCount + 1 && !nodes.contains(first.to());
+        boolean beyondNodes = nodeCount >= nodes.size()
+                && linkCount > nodeCount + 1
+                && !nodes.contains(first.to())
+                && nodes.stream().noneMatch(node -> node.matches(COUNT) && Integer.parseInt(node) > nodeCount);
         String line = "the first line (" + nodeCount + " " + linkCount + ")";
         if (nodesFit && linksFit && nodes.contains(first.from()) && nodes.contains(first.to())) {
             table.warn(line + " is read as a link; remove it if it holds the numbers of nodes and links");

@@ -35,6 +35,29 @@ record EndColumns(List<Column> from, List<Column> to) {
         return Stream.concat(from.stream(), to.stream()).toList();
     }
 
+    /** Returns the settings that select these columns. */
+    String settings() {
+        return "'from: " + String.join("+", Column.labels(from)) + "' and 'to: " + String.join("+", Column.labels(to))
+                + "'";
+    }
+
+    /**
+     * Returns the first two of at least two columns that share names, or else the first two that could name nodes. They
+     * stand in for the ends of a table for which {@link #choose} fails.
+     */
+    static EndColumns provisional(List<Column> columns) {
+        List<Column> possible = possibleEnds(columns);
+        for (Column first : possible) {
+            for (Column second : possible) {
+                if (first.index < second.index && first.isText() && first.overlaps(second)) {
+                    return new EndColumns(List.of(first), List.of(second));
+                }
+            }
+        }
+        List<Column> leading = possible.size() < 2 ? columns : possible;
+        return new EndColumns(leading.subList(0, 1), leading.subList(1, 2));
+    }
+
     /**
      * Chooses the columns that name the sender and the receiver.
      *

@@ -1,13 +1,18 @@
 package egoist.sim.data;
 
+import egoist.config.internal.Messages;
 import egoist.sim.data.LinkFile.Ends;
 import egoist.sim.data.internal.AxisColumns;
 import egoist.sim.data.internal.HeapLimit;
 import egoist.sim.data.internal.Numbers;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -21,29 +26,31 @@ final class LinkTable {
     /** The columns of a run's {@code wirings.csv} beside {@link LinkFile#SETTING}. Any other is an axis of its sweep. */
     private static final List<String> WRITTEN = List.of("peer", "neighbour", "link_cost", "donated", "back_cost");
 
+    private static final List<String> OF_RUN = List.of("seed", "peer", "neighbour");
+
+    private static final Pattern JSON_LIST = Pattern.compile("\"(\\w++)\"\\s*+:\\s*+\\[\\s*+[\"\\d]");
+
     private LinkTable() {}
 
     static LinkFile read(DataFile file, Selection selection) {
-        return Records.read(file, selection, cells -> isHeader(cells, selection), table -> read(table, selection));
+        return Records.read(
+                file, selection, cells -> isHeader(cells, selection), table -> read(file, table, selection));
     }
 
-    private static boolean isHeader(List<String> cells, Selection selection) {
+    static boolean isHeader(List<String> cells, Selection selection) {
         return (Records.hasHeading(cells, null, FROM) && Records.hasHeading(cells, null, TO))
                 || Records.hasHeading(cells, selection.from())
                 || Records.hasHeading(cells, selection.to())
                 || EndRole.namesBothEnds(cells, 0);
     }
 
-    private static LinkFile read(Records table, Selection selection) {
+    private static LinkFile read(DataFile file, Records table, Selection selection) {
         if (table.preview().isEmpty()) {
             throw DataException.in(table.file().path(), "has no links");
         }
-        if (!table.hasHeader() && selection.from() == null && selection.to() == null) {
-            checkOneLinkPerRow(table);
-        }
-        EndColumns ends = ends(table, selection);
+        EndColumns ends = checkedEnds(file, table, selection);
         List<String> titles = AxisColumns.distinct(table.titles(), "");
-        boolean ofRun = titles.containsAll(List.of("seed", "peer", "neighbour"));
+        boolean ofRun = titles.containsAll(OF_RUN);
         List<String> axes = titles.stream()
                 .filter(title -> ofRun && titles.containsAll(List.of("link_cost", "donated")) && !title.isEmpty())
                 .filter(title -> !WRITTEN.contains(title) && !LinkFile.SETTING.contains(title))
@@ -66,7 +73,8 @@ final class LinkTable {
                 return;
             }
             if (from.isEmpty() || to.isEmpty()) {
-                throw new DataException(place + ": a link needs two ends; one is empty");
+                throw new DataException(place + ": a link needs two ends; one is empty"
+                        + (from.isEmpty() || isHeader(titles, selection) ? "" : asAdjacencyList(file)));
             }
             if (!table.hasHeader()) {
                 table.requireWidth(row);
@@ -77,7 +85,9 @@ final class LinkTable {
             links.computeIfAbsent(of, any -> new ArrayList<>())
                     .add(new Ends(place, from, to, back >= 0 && !row.text(back).isEmpty()));
         });
-        if (!table.hasHeader() && ends.all().stream().allMatch(column -> column.index < 2)) {
+        if (!table.hasHeader()
+                && !file.beginning().startsWith("%%MatrixMarket")
+                && ends.all().stream().allMatch(column -> column.index < 2)) {
             links.values().forEach(all -> CountsLine.remove(all, table));
         }
         int[] used = Stream.of(
@@ -98,45 +108,69 @@ final class LinkTable {
                 table.described(read, used));
     }
 
-    /** Without a header, an adjacency list or matrix looks like links with weights, and would lose most of its links. */
-    private static void checkOneLinkPerRow(Records table) {
-        List<List<String>> rows = table.preview().stream()
-                .map(row -> row.cells().stream()
-                        .takeWhile(cell -> !cell.isEmpty() && !cell.startsWith("{") && !cell.startsWith("#"))
-                        .toList())
-                .filter(cells -> cells.size() > 1)
-                .toList();
-        if (table.titles().size() <= 2 || rows.stream().noneMatch(cells -> cells.size() > 2)) {
-            return;
-        }
-        String advice = "write one link in each row, or set 'from: 1' and 'to: 2' if the other fields are no links";
-        if (rows.stream().flatMap(List::stream).allMatch(cell -> cell.matches("[01](\\.0+(e\\+00)?)?"))) {
-            throw DataException.in(table.file().path(), "looks like an adjacency matrix; " + advice);
-        }
-        advice =
-                "set 'format: adjacency' if they are neighbours, or 'from: 1' and 'to: 2' if the other fields are no links";
-        List<String> third = rows.stream()
-                .filter(cells -> cells.size() > 2)
-                .map(cells -> cells.get(2))
-                .toList();
+    /** Chooses the ends, and makes sure that the rest of the table holds no links. */
+    private static EndColumns checkedEnds(DataFile file, Records table, Selection selection) {
         List<Column> columns = table.columns();
-        if (EndColumns.isRowLabels(columns.get(0), columns) && columns.get(0).overlaps(columns.get(1))) {
-            throw DataException.in(
-                    table.file().path(),
-                    "it is unclear whether the first column numbers the rows or holds nodes; set 'from' and 'to',"
-                            + " as in 'from: 1' and 'to: 2'");
+        boolean headed = isHeader(table.titles(), Selection.AUTO);
+        boolean given = selection.from() != null && selection.to() != null;
+        if (!headed && !given && Records.isJson(file) && !EndRole.namesBothEnds(table.titles(), EndRole.NUMBERED)) {
+            requireNoLists(file);
         }
-        if (!third.stream()
-                .allMatch(
-                        cell -> table.cells(0).contains(cell) || table.cells(1).contains(cell))) {
+        if (columns.size() < 2) {
+            throw DataException.in(
+                    file.path(), "most of its rows have one field, but a link needs two ends" + asAdjacencyList(file));
+        }
+        if (given) {
+            EndColumns ends = ends(table, selection);
+            if (!headed && new LinkRows(table, ends, false).dropsMost()) {
+                table.warn("most of the file is left out, although it may hold nodes; " + LinkRows.AS_ADJACENCY_LIST
+                        + ", without 'from' and 'to'");
+            }
+            return ends;
+        }
+        EndColumns ends;
+        try {
+            ends = ends(table, selection);
+        } catch (DataException e) {
+            // Its advice to choose two columns would drop the other links of a row.
+            requireOneLinkPerRow(file, table, EndColumns.provisional(columns), headed);
+            throw e;
+        }
+        requireOneLinkPerRow(file, table, ends, headed);
+        return ends;
+    }
+
+    /** Returns whether the file begins with the comments of KONECT or Matrix Market, whose first two fields are the ends. */
+    private static boolean isDeclaredEdgeList(Records table) {
+        return !table.hasHeader() && table.file().beginning().startsWith("%");
+    }
+
+    /** The lists in records of JSON become no columns, so that the check of the table cannot see them. */
+    private static void requireNoLists(DataFile file) {
+        Set<String> keys = new HashSet<>();
+        for (Matcher list = JSON_LIST.matcher(file.beginning()); list.find(); ) {
+            if (!keys.add(list.group(1))) {
+                throw DataException.in(
+                        file.path(),
+                        "the lists '" + Messages.excerpt(list.group(1))
+                                + "' may hold nodes too, but would be left out; write each link in a row of"
+                                + " its own, with the keys from and to");
+            }
+        }
+    }
+
+    private static String asAdjacencyList(DataFile file) {
+        return AdjacencyList.canRead(file) ? "; " + LinkRows.AS_ADJACENCY_LIST : "";
+    }
+
+    private static void requireOneLinkPerRow(DataFile file, Records table, EndColumns ends, boolean headed) {
+        if (isDeclaredEdgeList(table) || table.titles().containsAll(OF_RUN)) {
             return;
         }
-        if (rows.stream().map(List::size).distinct().count() > 1) {
-            throw DataException.in(table.file().path(), "has rows with several nodes; " + advice);
-        }
-        if (rows.stream().map(cells -> cells.get(0)).distinct().count() == rows.size()
-                && third.stream().distinct().count() > 1) {
-            table.warn("only two columns are read, although the third also holds nodes; " + advice);
+        LinkRows rows = new LinkRows(table, ends, headed);
+        String doubt = rows.doubt();
+        if (!doubt.isEmpty()) {
+            throw DataException.in(file.path(), doubt + "; " + rows.advice(AdjacencyList.canRead(file)));
         }
     }
 
@@ -152,7 +186,9 @@ final class LinkTable {
                             columns.get(from).label(), columns.get(to).label()));
         }
         boolean unselected = selection.from() == null && selection.to() == null;
-        if (unselected && columns.size() == 2 && !EndRole.namesBothEnds(table.titles(), EndRole.NUMBERED)) {
+        if (unselected
+                && (columns.size() == 2 || isDeclaredEdgeList(table))
+                && !EndRole.namesBothEnds(table.titles(), EndRole.NUMBERED)) {
             return new EndColumns(columns.subList(0, 1), columns.subList(1, 2));
         }
         // NetworkX ends each line of an edge list with the edge's attributes in braces.

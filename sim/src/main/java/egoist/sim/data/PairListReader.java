@@ -60,7 +60,7 @@ final class PairListReader {
         PairCells joined = PairCells.find(columns, selection);
         this.pairCells = joined;
         this.ends = joined == null
-                ? EndColumns.choose(file, columns, selection)
+                ? chooseEnds(columns)
                 : new EndColumns(List.of(joined.column()), List.of(joined.column()));
         this.hosts = joined == null ? HostPorts.of(table, ends, filter::keeps) : Map.of();
         ValueColumn chooser = new ValueColumn(file, wanted);
@@ -84,6 +84,42 @@ final class PairListReader {
         this.fillDown = ends.from().size() == 1 && written == last.distinct().size() && written < last.cells.size();
     }
 
+    /** Chooses the ends, and makes sure that no other column holds nodes, unless the user has named both ends. */
+    private EndColumns chooseEnds(List<Column> columns) {
+        EndColumns chosen;
+        try {
+            chosen = EndColumns.choose(table.file, columns, selection);
+        } catch (DataException e) {
+            // If a row has several values, the advice to choose two columns may drop its other pairs.
+            if (columns.stream().filter(Column::isNumeric).count() > 1) {
+                requireOnePairPerRow(columns, EndColumns.provisional(columns));
+            }
+            throw e;
+        }
+        requireOnePairPerRow(columns, chosen);
+        return chosen;
+    }
+
+    private void requireOnePairPerRow(List<Column> columns, EndColumns chosen) {
+        if (selection.from() != null && selection.to() != null) {
+            return;
+        }
+        UnusedColumns unused = UnusedColumns.ofSample(table.file, columns, chosen.all(), selection);
+        List<Integer> found = unused.all().stream().filter(unused::holdsNodes).toList();
+        if (!found.isEmpty()) {
+            boolean clear = found.size() == 1
+                    && EndRole.namesBothEnds(
+                            chosen.all().stream().map(column -> column.title).toList(), 1);
+            throw DataException.in(
+                    table.file.path(),
+                    unused.describe(found) + "; if a row has several pairs, write each in a row of its own;"
+                            + " if each row is one pair, "
+                            + (clear
+                                    ? "set " + chosen.settings()
+                                    : "remove all columns but its two ends and its value"));
+        }
+    }
+
     /**
      * Returns whether a column must be checked for dividing a pair's rows into different kinds of measurement. Some
      * columns are exempt: for example, if the user chose regions as senders and receivers, the hosts within a region
@@ -98,7 +134,7 @@ final class PairListReader {
     Measurements read(String formatName) {
         try (Table rows = new Table(table.file)) {
             for (Table.Row row = rows.next(); row != null; row = rows.next()) {
-                if (table.isData(row)) {
+                if (table.isData(row) || isPairWithoutValue(row)) {
                     add(row);
                 } else if (row.line() > table.header.lastLine()
                         && row.cells().stream().anyMatch(cell -> !cell.isEmpty())) {
@@ -128,6 +164,15 @@ final class PairListReader {
         return network.withChoices(
                 choices -> choices.withColumns(displayName(ends.from()), displayName(ends.to()), value.displayName())
                         .withLeftOut(rowsLeftOut(), unused));
+    }
+
+    /** A lost probe in a table with both ends in one cell has only one cell that is not empty, like a line of text. */
+    private boolean isPairWithoutValue(Table.Row row) {
+        return pairCells != null
+                && row.line() > table.header.lastLine()
+                && row.size() == table.header.titles().size()
+                && !row.cells().equals(table.header.firstRow())
+                && pairCells.split(row.text(pairCells.column().index)).size() == 2;
     }
 
     private void add(Table.Row row) {
@@ -166,6 +211,7 @@ final class PairListReader {
         }
         if (filter.isLostProbe(row) || values.isPlaceholder(row)) {
             lost += from == to ? 0 : 1;
+            pairs.add(from, to, Double.NaN);
             return;
         }
         double measured = values.of(row);

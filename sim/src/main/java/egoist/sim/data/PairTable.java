@@ -125,6 +125,14 @@ final class PairTable {
         if (!texts.isEmpty() && headsColumnsOfValues(texts.get(0), columns)) {
             return false;
         }
+        // The header of a matrix counts as data, so a column without values has only its name, and looks like text.
+        if (!header.isPresent() && preview.size() > 1) {
+            List<Column> headed =
+                    Column.of(preview.get(0).cells(), preview.subList(1, preview.size()), dialect.decimal());
+            if (headed.get(0).isText() && headsColumnsOfValues(headed.get(0), headed)) {
+                return false;
+            }
+        }
         boolean square = Math.abs(preview.size() - width) <= 1 && preview.size() <= width;
         // A square table of numbers with no positive value on its diagonal is a matrix, even if its headings, which
         // are then node names, include "source" and "target".

@@ -236,6 +236,45 @@ public final class Records {
         });
     }
 
+    /** Examines what a reading of these columns would leave out, which takes a pass through the file. */
+    UnusedColumns unusedColumns(List<Column> used) {
+        UnusedColumns unused = new UnusedColumns(file, columns(), used, selection);
+        try (Table table = Table.ofRecords(file)) {
+            for (Table.Row row = table.next(); row != null; row = table.next()) {
+                if (isBelowHeader(row) && !isBlank(row) && !row.mayBeComment() && !isNumberedHeader(row)) {
+                    unused.add(row.cells());
+                }
+            }
+        }
+        return unused;
+    }
+
+    /** Returns whether a row is a header such as {@code ,0,1,2}, which pandas writes for columns without names. */
+    boolean isNumberedHeader(Table.Row row) {
+        return !hasHeader()
+                && !preview.isEmpty()
+                && row.line() == preview.get(0).line()
+                && row.text(0).isEmpty();
+    }
+
+    /** Rejects a table that should describe one node in each row, if a further column has the names of other rows. */
+    public void requireOneColumnOfNames(int name) {
+        Column names = columns().get(name);
+        if (columns().stream().noneMatch(column -> column.index != name && column.isText())) {
+            return;
+        }
+        UnusedColumns unused = unusedColumns(List.of(names));
+        List<Integer> found = unused.all().stream().filter(unused::holdsNodes).toList();
+        if (!found.isEmpty()) {
+            throw DataException.in(
+                    file.path(),
+                    unused.describe(found) + "; "
+                            + (found.size() > 1 || !names.label().equals(names.title) && hasHeader()
+                                    ? "write one node in each row, and remove those columns"
+                                    : "if each row describes only one node, set 'name: " + names.label() + "'"));
+        }
+    }
+
     /** Rejects a row with surplus fields, which mean that a name or a number contains the separator. */
     public void requireWidth(Table.Row row) {
         header.requireWidth(row);

@@ -108,6 +108,9 @@ public record StakeFile(Path file, List<String> names, double[] stakes, String c
 
     private static StakeFile rows(Records table, Selection selection, Entries entries) {
         StakeColumns chosen = StakeColumns.choose(table, selection, entries.noun.equals("count"), entries.byName);
+        if (chosen.name() >= 0 && selection.from() == null) {
+            table.requireOneColumnOfNames(chosen.name());
+        }
         int label = Math.max(0, chosen.name());
         table.forEach(label, row -> row.amount(chosen.value()).isNumber(), row -> {
             boolean total = Table.isTotal(row.text(label))

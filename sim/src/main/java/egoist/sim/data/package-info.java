@@ -23,6 +23,8 @@
  *       {@code Topology} turns the links of every graph format into a matrix.
  *   <li>Records: {@code Records} reads stakes ({@code StakeFile}, {@code StakeColumns}), links ({@code LinkFile},
  *       {@code LinkTable}, {@code LinkGraph}, {@code AdjacencyList}) and sessions with the parts for lists of pairs.
+ *   <li>Checks: {@code UnusedColumns} finds node names in the columns that a reading leaves out. {@code LinkRows} adds
+ *       the rules for links, whose nodes are often numbers.
  *   <li>Other files: {@code NodeLabels} and {@code ServerNames} name nodes, and {@code PlainForm} writes a matrix.
  * </ul>
  *
@@ -34,6 +36,7 @@
  * <ul>
  *   <li>A setting overrides detection. The reader chooses only if a documented rule leaves one candidate, and records
  *       the choice in {@code ReadChoices}. Otherwise it throws a {@code DataException} that names the setting.
+ *   <li>A reading accounts for the whole table, and a refusal advises no setting that would drop most of it.
  *   <li>Stored values are integers: one-way microseconds or kbit/s, and -1 for a pair that was not measured.
  *   <li>Any input ends in a result or a {@code DataException}. Whatever grows with the file has a fixed limit or is
  *       checked by {@code HeapLimit}.

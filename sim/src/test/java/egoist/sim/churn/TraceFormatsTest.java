@@ -130,6 +130,18 @@ class TraceFormatsTest {
     }
 
     @Test
+    void aTableOfConnectionsIsReadAsSessionsOnlyOnRequest() throws IOException {
+        String text = "node,partner,start,end\na,b,1,2\nb,c,3,4\nc,a,5,6\n";
+        String message = String.valueOf(
+                assertThrows(DataException.class, () -> read(text)).getMessage());
+        assertTrue(
+                message.contains("the column partner may hold nodes too") && message.contains("'name: node'"), message);
+        Path file = Files.writeString(folder.resolve("connections.csv"), text);
+        Selection named = new Selection(null, null, null, "node", Map.of(), null, null, null);
+        assertEquals(3, TraceFile.read(file, named).nodes().size());
+    }
+
+    @Test
     void columnsAndRowsCanBeSelected() throws IOException {
         Path file = Files.writeString(folder.resolve("own.csv"), "net,relay,seen,gone\ntor,a,5,9\ni2p,b,1,2\n");
         SessionTrace trace =

@@ -126,6 +126,8 @@ class StakeFileTest {
                 "index,pubkey/0,0xab/1,0xac | unclear which column holds the numbers",
                 "name;stake;fee/a;0.125;0,5/b;2;1,5 | '0.125' has a decimal point",
                 "name,stake | has no stakes",
+                "name,stake,backup/a,1,b/b,2,c/c,3,a | the column backup may hold nodes too",
+                "node,stake,node,stake/a,1,c,3/b,2,d,4 | write one node in each row",
                 "pool,pledge,blocks/a,1,2/b,3,4 | set 'value: pledge' or 'value: blocks'",
                 "ticker,city,stake/a,Rome,2/b,Oslo,4 | set 'name: ticker' or 'name: city'"
             })

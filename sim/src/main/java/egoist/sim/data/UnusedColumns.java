@@ -1,0 +1,185 @@
+package egoist.sim.data;
+
+import egoist.config.internal.Messages;
+import egoist.sim.data.internal.HeapLimit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Checks that a reading accounts for the whole table. If the columns that it leaves out hold node names too, a row may
+ * describe several links or pairs, and the reading would drop some or invent others.
+ */
+final class UnusedColumns {
+    private static final Pattern NODE_HEADING =
+            Pattern.compile("(?i)(node|peer|neighbou?r|host|from|src|source|to|dst|target)[ _.-]*+\\d*+");
+
+    /** pandas writes the numbers of a column with empty cells as 12.0. */
+    private static final Pattern NODE_NUMBER = Pattern.compile("\\d{1,9}(\\.0)?");
+
+    private static final int BYTES_PER_CELL = 120;
+    private static final int MAX_LABELS = 3;
+
+    private final DataFile file;
+    private final List<Column> columns;
+    private final List<Column> used;
+    private final Set<Integer> selected = new HashSet<>();
+    private final Set<String> nodes = new HashSet<>();
+
+    /** How often each cell occurs in each column, except for those that repeat a node of their own row. */
+    private final List<Map<String, Integer>> cells = new ArrayList<>();
+
+    private final List<Integer> filled = new ArrayList<>();
+    private long distinct;
+    private double largestNode = Double.NaN;
+
+    /** @param used the columns from which the reading takes the nodes */
+    UnusedColumns(DataFile file, List<Column> columns, List<Column> used, Selection selection) {
+        this.file = file;
+        this.columns = columns;
+        this.used = used;
+        used.forEach(column -> selected.add(column.index));
+        selection.where().keySet().forEach(key -> selected.add(Column.require(file, columns, "where", key).index));
+    }
+
+    /** Examines the rows of which the columns have a sample. */
+    static UnusedColumns ofSample(DataFile file, List<Column> columns, List<Column> used, Selection selection) {
+        UnusedColumns unused = new UnusedColumns(file, columns, used, selection);
+        IntStream.range(0, columns.get(0).cells.size())
+                .forEach(row -> unused.add(
+                        columns.stream().map(column -> column.cells.get(row)).toList()));
+        return unused;
+    }
+
+    void add(List<String> row) {
+        List<String> own = used.stream()
+                .filter(column -> column.index < row.size())
+                .map(column -> row.get(column.index))
+                .toList();
+        nodes.addAll(own);
+        // A comment, or the attributes of a link in NetworkX's braces, may end a row.
+        for (int index = 0; index < row.size() && (index < 2 || !startsRemark(row.get(index))); index++) {
+            if (index == cells.size()) {
+                cells.add(new HashMap<>());
+                filled.add(0);
+            }
+            String cell = row.get(index);
+            if (!MissingValues.contains(cell)) {
+                filled.set(index, filled.get(index) + 1);
+                if ((selected.contains(index) || !own.contains(cell))
+                        && cells.get(index).merge(cell, 1, Integer::sum) == 1) {
+                    HeapLimit.require(file.path(), BYTES_PER_CELL * ++distinct);
+                }
+            }
+        }
+    }
+
+    private static boolean startsRemark(String cell) {
+        return cell.startsWith("{") || cell.startsWith("#");
+    }
+
+    /** Returns the indices of the unused columns that are not empty. A row may be longer than the header. */
+    List<Integer> all() {
+        return IntStream.range(0, cells.size())
+                .filter(index -> !selected.contains(index) && filled(index) > 0)
+                .boxed()
+                .toList();
+    }
+
+    /** Returns whether a column surely holds nodes. Small numbers need a heading, because counts are node numbers by chance. */
+    boolean holdsNodes(int index) {
+        boolean headed = NODE_HEADING.matcher(title(index)).matches();
+        String stem = stem(title(index));
+        List<String> stems = used.stream().map(end -> stem(end.title)).toList();
+        // Such as peer3 or node beside the ends peer1 and peer2, or a second pair of from and to.
+        if (headed && (stems.contains(stem) || (stem.equals("node") && stems.equals(List.of("peer", "peer"))))) {
+            return true;
+        }
+        return mostly(
+                index,
+                cell -> nodes.contains(cell) && (headed || !Amount.of(cell).isNumber()));
+    }
+
+    private static String stem(String title) {
+        return title.replaceAll("\\P{L}", "").toLowerCase(Locale.ROOT);
+    }
+
+    boolean hasKnownNodes(int index) {
+        return mostly(index, nodes::contains);
+    }
+
+    /** Returns whether a column's cells could be nodes that occur nowhere else: all nodes are numbers or all are words. */
+    boolean resemblesNodes(int index) {
+        boolean numbers = largestNode() >= 0;
+        return mostly(
+                index,
+                cell -> numbers ? isNodeNumber(cell) : !Amount.of(cell).isNumber() && !Column.isDateOrTime(cell));
+    }
+
+    /** Returns whether a column's numbers, if it has any, are hardly larger than those of the nodes. */
+    boolean isInRange(int index) {
+        return mostly(index, cell -> !isNodeNumber(cell) || Double.parseDouble(cell) <= 2 * largestNode());
+    }
+
+    /** Returns the largest number of a node, or -1 if most nodes have other names. All rows must have been added. */
+    private double largestNode() {
+        if (Double.isNaN(largestNode)) {
+            largestNode = mostly(used.get(used.size() - 1).index, UnusedColumns::isNodeNumber)
+                    ? nodes.stream()
+                            .filter(UnusedColumns::isNodeNumber)
+                            .mapToDouble(Double::parseDouble)
+                            .max()
+                            .orElseThrow()
+                    : -1;
+        }
+        return largestNode;
+    }
+
+    static boolean isNodeNumber(String cell) {
+        return NODE_NUMBER.matcher(cell).matches();
+    }
+
+    /** Returns whether most of a column's non-empty cells pass a test. */
+    boolean mostly(int index, Predicate<String> test) {
+        return 2 * count(index, test) > filled(index);
+    }
+
+    long count(int index, Predicate<String> test) {
+        return distinct(index).stream()
+                .filter(test)
+                .mapToLong(cell -> cells.get(index).getOrDefault(cell, 0))
+                .sum();
+    }
+
+    Set<String> distinct(int index) {
+        return index < cells.size() ? cells.get(index).keySet() : Set.of();
+    }
+
+    int filled(int index) {
+        return index < filled.size() ? filled.get(index) : 0;
+    }
+
+    String title(int index) {
+        return index < columns.size() ? columns.get(index).title : "";
+    }
+
+    /** Returns the start of a message about columns that hold nodes. */
+    String describe(List<Integer> indices) {
+        String labels = indices.stream()
+                .limit(MAX_LABELS)
+                .map(index -> index < columns.size()
+                        ? Messages.excerpt(columns.get(index).label())
+                        : Integer.toString(index + 1))
+                .collect(Collectors.joining(", ", "", indices.size() > MAX_LABELS ? ", ..." : ""));
+        return (indices.size() == 1 ? "the column " + labels : indices.size() + " columns (" + labels + ")")
+                + " may hold nodes too, but would be left out";
+    }
+}
