@@ -7,7 +7,6 @@ import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.data.DataException;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.FileSummary;
-import egoist.sim.data.Forms;
 import egoist.sim.data.Measurements;
 import egoist.sim.data.OddRows;
 import egoist.sim.data.OtherTable;
@@ -73,7 +72,7 @@ final class DataCommand implements Callable<Integer> {
             names = "--set",
             paramLabel = "KEY=VALUE",
             description =
-                    "a setting of the reader: format, from, to, value, where, sheet, transpose, paths, unit, kind, missing, names or statistic; repeatable")
+                    "a setting of the reader: format, from, to, value, where, sheet, transpose, mirror, paths, unit, kind, missing, names or statistic; repeatable")
     private Map<String, String> settings = new LinkedHashMap<>();
 
     @Option(
@@ -114,7 +113,7 @@ final class DataCommand implements Callable<Integer> {
                 print.flush();
                 return ExitCodes.OK;
             }
-            network = Forms.read(data, DataSettings.wanted(quantity, settings));
+            network = DataSettings.parse(quantity, settings).read(data);
         } catch (DataException e) {
             throw new UserError(
                     e.getMessage() + "; 'egoist sim explain " + ScenarioCodes.DATA.id()

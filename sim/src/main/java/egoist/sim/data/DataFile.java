@@ -5,6 +5,7 @@ import egoist.sim.data.input.internal.BoundedGzipStream;
 import egoist.sim.data.input.internal.Spreadsheet;
 import egoist.sim.data.input.internal.TextDecoder;
 import egoist.sim.data.internal.HeapLimit;
+import egoist.sim.data.internal.Mirror;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -59,6 +60,7 @@ public final class DataFile {
     private final byte @Nullable [] content;
 
     private final @Nullable String sheetName;
+    private final Mirror mirror;
 
     private @Nullable Sheet sheet;
 
@@ -70,17 +72,18 @@ public final class DataFile {
     private @Nullable TableDialect dialect;
     private boolean windows1252;
 
-    private DataFile(Path path, Source source, byte @Nullable [] content, @Nullable String sheetName) {
+    private DataFile(Path path, Source source, byte @Nullable [] content, @Nullable String sheetName, Mirror mirror) {
         this.path = path;
         this.source = source;
         this.content = content;
         this.sheetName = sheetName;
+        this.mirror = mirror;
     }
 
     /** @throws DataException if the file does not exist, is empty or may not be read */
     public static DataFile of(Path path) {
         if (Files.isDirectory(path)) {
-            return new DataFile(path, Source.FOLDER, null, null);
+            return new DataFile(path, Source.FOLDER, null, null, Mirror.AUTO);
         }
         boolean pipe = Files.exists(path) && !Files.isRegularFile(path);
         try (InputStream raw = Files.newInputStream(path)) {
@@ -101,7 +104,7 @@ public final class DataFile {
 
     /** Wraps the CSV text, in UTF-8, to which another file was converted. */
     static DataFile converted(DataFile original, byte[] table) {
-        return new DataFile(original.path, Source.CONVERTED, table, null);
+        return new DataFile(original.path, Source.CONVERTED, table, null, original.mirror);
     }
 
     /** @param whole whether {@code content} is the whole file rather than its first bytes */
@@ -116,7 +119,8 @@ public final class DataFile {
                 path,
                 magic(content) == Spreadsheet.MAGIC ? Source.WORKBOOK : Source.FILE,
                 whole ? content : null,
-                null);
+                null,
+                Mirror.AUTO);
     }
 
     private static int magic(byte[] start) {
@@ -128,7 +132,16 @@ public final class DataFile {
         if (source != Source.WORKBOOK) {
             throw DataException.in(path, "is not a workbook (.xlsx), so the setting 'sheet' does not apply");
         }
-        return new DataFile(path, source, content, name);
+        return new DataFile(path, source, content, name, mirror);
+    }
+
+    /** Returns this file with the setting {@code mirror}, which also applies to tables that are converted from it. */
+    public DataFile with(Mirror setting) {
+        return setting == mirror ? this : new DataFile(path, source, content, sheetName, setting);
+    }
+
+    Mirror mirror() {
+        return mirror;
     }
 
     /**

@@ -68,7 +68,8 @@ final class FolderFormat implements Form {
                 sender,
                 wanted.selection().to(),
                 table,
-                text -> receivers.computeIfAbsent(text, unused -> node(text, names))));
+                text -> receivers.computeIfAbsent(text, unused -> node(text, names)),
+                files.keySet()));
         Selection given = wanted.selection();
         Selection selection =
                 new Selection(null, "file", "receiver", given.value(), given.where(), null, given.transpose(), null);
@@ -76,7 +77,12 @@ final class FolderFormat implements Form {
     }
 
     private static void add(
-            DataFile file, String sender, @Nullable String to, TableBuilder rows, UnaryOperator<String> node) {
+            DataFile file,
+            String sender,
+            @Nullable String to,
+            TableBuilder rows,
+            UnaryOperator<String> node,
+            Set<String> senders) {
         PairTable table = PairTable.open(file, Selection.AUTO);
         List<Column> columns = table.previewColumns();
         Column receiver = to != null
@@ -90,7 +96,10 @@ final class FolderFormat implements Form {
         }
         try (Table lines = new Table(file)) {
             for (Table.Row row = lines.next(); row != null; row = lines.next()) {
-                if (table.isData(row)) {
+                // A row with only the name of another sender is a lost probe, and not a line of text.
+                if (table.isData(row)
+                        || (row.line() > table.header.lastLine()
+                                && senders.contains(node.apply(row.text(receiver.index))))) {
                     Map<String, String> cells = new LinkedHashMap<>();
                     cells.put("file", sender);
                     cells.put("receiver", node.apply(row.text(receiver.index)));

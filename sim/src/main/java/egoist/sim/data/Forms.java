@@ -130,7 +130,7 @@ public final class Forms {
 
     private static List<Measurements> read(DataFile given, Wanted settings, boolean series) {
         String sheet = settings.selection().sheet();
-        DataFile file = sheet == null ? given : given.withSheet(sheet);
+        DataFile file = PlainForm.unmirrored(sheet == null ? given : given.withSheet(sheet));
         Wanted wanted = PlainForm.settings(file, settings);
         Selection selection = wanted.selection();
         Form form = of(file, selection);

@@ -25,7 +25,8 @@ final class JsonPairs {
                 JsonInput.members(receivers).forEach((receiver, value) -> add(from, receiver, value));
             }
         });
-        return pairs.measurements(formatName, "keys", scale)
+        // pandas writes a matrix with a key for every cell.
+        return pairs.measurements(formatName, "keys", scale, pairs.hasAllDirections())
                 .withChoices(choices -> choices.withColumns("outer keys", "inner keys", ""));
     }
 

@@ -107,7 +107,7 @@ final class MarkdownFormat implements Form {
         if (used < parts.size()) {
             pairs.note(used + " of " + parts.size() + " tables, the others repeat pairs or have other nodes");
         }
-        return pairs.measurements(name(), "first row and column of each table", scale)
+        return pairs.measurements(name(), "first row and column of each table", scale, true)
                 .withChoices(choices -> choices.withColumns("rows", "columns", ""));
     }
 

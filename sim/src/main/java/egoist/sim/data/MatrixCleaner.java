@@ -1,11 +1,13 @@
 package egoist.sim.data;
 
 import egoist.config.internal.Messages;
+import egoist.sim.data.internal.Mirror;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Examines a whole matrix for placeholders that mean "not measured", for an omitted half, and for implausible values. A certain correction
@@ -18,6 +20,9 @@ final class MatrixCleaner {
      */
     private static final double MIN_MEDIAN_MILLIS = 1;
 
+    /** Round trips that cover only one direction of more than this share of the pairs distort a study's paths. */
+    private static final double MAX_ONE_SIDED = 0.1;
+
     private final DataFile file;
     private final ValueScale scale;
     private final int[][] values;
@@ -25,6 +30,9 @@ final class MatrixCleaner {
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private MatrixStatistics statistics;
+
+    /** The directions that have a row in a list of pairs; null for a matrix. */
+    private @Nullable BitSet listed;
 
     /**
      * Prepares to clean a matrix.
@@ -42,6 +50,15 @@ final class MatrixCleaner {
             values[row][row] = ValueScale.MISSING;
         }
         this.statistics = new MatrixStatistics(values);
+    }
+
+    /**
+     * Declares that the values come from a list of pairs, in which a direction without a row was never tried.
+     *
+     * @param listed the directions that have a row, as {@link Symmetry#direction} numbers them
+     */
+    void setListed(BitSet listed) {
+        this.listed = listed;
     }
 
     /**
@@ -66,16 +83,21 @@ final class MatrixCleaner {
         if (quantity != Quantity.LOAD && sendersOnlySend()) {
             warnings.add(PairValues.NO_COMMON_NODE);
         }
-        boolean zerosAreValues = missing != null && missing.isNaN();
-        if (quantity != Quantity.LOAD && Symmetry.mirror(values, zerosAreValues ? 0 : 1)) {
-            notes.add("one half is left out, so each value counts for both directions");
-            statistics = new MatrixStatistics(values);
+        if (quantity != Quantity.LOAD && file.mirror() != Mirror.NEVER) {
+            mirrorByDefault(missing != null && missing.isNaN());
         }
         if (missing == null && quantity == Quantity.LATENCY) {
             if (isPlaceholder(statistics.largest, statistics.largestCount, statistics.secondLargest, scale)) {
                 remove(statistics.largest, warnings, placeholderReason(statistics.secondLargest, scale));
             }
             checkZeros();
+        }
+        // Only now is it known which values are placeholders.
+        if (file.mirror() == Mirror.ALWAYS) {
+            noteMirrored(
+                    Symmetry.mirrorEach(values, new BitSet()), "without a value, as the setting 'mirror' specifies");
+        } else if (file.mirror() == Mirror.AUTO && isRoundTrips()) {
+            warnOfOneSidedPairs();
         }
         Spread spread = statistics.spread(quantity);
         if (quantity == Quantity.LATENCY) {
@@ -104,6 +126,42 @@ final class MatrixCleaner {
                 values,
                 understood,
                 diagonal);
+    }
+
+    private boolean isRoundTrips() {
+        return scale.wanted().quantity() == Quantity.LATENCY && scale.kind() == Kind.ROUND_TRIP;
+    }
+
+    private void mirrorByDefault(boolean zerosAreValues) {
+        BitSet rows = isRoundTrips() ? listed : null;
+        if (rows != null) {
+            noteMirrored(Symmetry.mirrorEach(values, rows), "without a row");
+        } else if (Symmetry.mirror(values, zerosAreValues ? 0 : 1)) {
+            notes.add("one half is left out, so each value counts for both directions");
+            statistics = new MatrixStatistics(values);
+        }
+    }
+
+    private void noteMirrored(long directions, String which) {
+        if (directions > 0) {
+            notes.add("the reverse direction's value is used for " + Messages.count(directions, "direction") + " "
+                    + which);
+            statistics = new MatrixStatistics(values);
+        }
+    }
+
+    private void warnOfOneSidedPairs() {
+        if (statistics.missing == 0) {
+            return;
+        }
+        long pairs = Symmetry.linkedPairs(values);
+        long oneSided = 2 * pairs - statistics.measured;
+        if (oneSided > MAX_ONE_SIDED * pairs) {
+            warnings.add(
+                    "the round trip is missing in one direction for " + oneSided + " of "
+                            + Messages.count(pairs, "measured pair")
+                            + "; set 'mirror: true' to use it for both, or 'mirror: false' if the other direction carries no traffic");
+        }
     }
 
     /** Returns whether no node is both a sender and a receiver. A single sender is a measurement from one host. */

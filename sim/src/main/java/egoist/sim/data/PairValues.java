@@ -4,14 +4,16 @@ import egoist.config.internal.Messages;
 import egoist.protocol.annotation.Internal;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Collects a network pair by pair, in any order and with any number of measurements for each pair. The result has the requested {@link
- * Statistic} of each pair. If no pair was measured in both directions, each value counts for both.
+ * Statistic} of each pair. A round trip also counts for the reverse direction, unless that was added too, even as a failed measurement.
  *
  * @hidden
  */
@@ -30,6 +32,9 @@ public final class PairValues {
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final PairSamples samples;
+
+    /** The directions that were added, with or without a value, as {@link Symmetry#direction} numbers them. */
+    private BitSet listed = new BitSet();
 
     public PairValues(DataFile file, Wanted wanted) {
         this.file = file;
@@ -61,11 +66,12 @@ public final class PairValues {
     }
 
     /**
-     * Adds one measurement. NaN and negative values mean that a measurement failed, and are dropped.
+     * Adds one measurement. NaN and negative values mean that a measurement failed.
      *
      * @param value one-way microseconds or kbit/s; see {@link Wanted#factor}
      */
     public void add(int from, int to, double value) {
+        listed.set(Symmetry.direction(from, to));
         if (!(value >= 0) || (from == to && value > wanted.quantity().max())) {
             return;
         }
@@ -104,6 +110,11 @@ public final class PairValues {
         }
         ids.replaceAll((name, id) -> newIds[id]);
         samples.renumber(newIds);
+        BitSet renumbered = new BitSet();
+        listed.stream()
+                .forEach(direction -> renumbered.set(Symmetry.direction(
+                        newIds[direction / Measurements.MAX_NODES], newIds[direction % Measurements.MAX_NODES])));
+        listed = renumbered;
     }
 
     /**
@@ -129,20 +140,35 @@ public final class PairValues {
         return nodes.stream().map(Node::name).toList();
     }
 
+    /** Returns whether every direction between two nodes was added, with or without a value. */
+    boolean hasAllDirections() {
+        return IntStream.range(0, nodes.size())
+                .allMatch(from -> IntStream.range(0, nodes.size())
+                        .allMatch(to -> from == to || listed.get(Symmetry.direction(from, to))));
+    }
+
     /**
-     * Combines the collected measurements into a matrix and returns it with its nodes and summary.
+     * Combines the measurements of a list of pairs into a matrix and returns it with its nodes and summary.
      *
      * @param namesOrigin where the node names came from, as in {@link Understood#names}
      */
     Measurements measurements(String formatName, String namesOrigin, ValueScale scale) {
+        return measurements(formatName, namesOrigin, scale, false);
+    }
+
+    /** @param isMatrix whether the measurements are the cells of a matrix, where an empty one is no lost probe */
+    Measurements measurements(String formatName, String namesOrigin, ValueScale scale, boolean isMatrix) {
         if (nodes.size() < 2) {
             throw DataException.in(
                     file.path(), "has " + Messages.count(nodes.size(), "node") + "; at least 2 are needed");
         }
         warnOfSimilarNames();
         int[][] values = samples.reduce(nodes.size(), scale, notes, warnings);
-        Measurements network =
-                new MatrixCleaner(file, scale, values).measurements(formatName, nodes, namesOrigin, notes, warnings);
+        MatrixCleaner cleaner = new MatrixCleaner(file, scale, values);
+        if (!isMatrix) {
+            cleaner.setListed(listed);
+        }
+        Measurements network = cleaner.measurements(formatName, nodes, namesOrigin, notes, warnings);
         if (network.understood().missing() == 1) {
             throw DataException.in(
                     file.path(), "names " + nodes.size() + " nodes but holds no measurement between two of them");

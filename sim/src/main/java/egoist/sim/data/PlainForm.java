@@ -3,6 +3,7 @@ package egoist.sim.data;
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
 import egoist.protocol.annotation.Internal;
+import egoist.sim.data.internal.Mirror;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -90,6 +91,11 @@ public final class PlainForm {
         } catch (DataException e) {
             return false;
         }
+    }
+
+    /** Returns a file in which no half is mirrored by default if it starts with {@link #EXACT}. */
+    static DataFile unmirrored(DataFile file) {
+        return file.mirror() == Mirror.AUTO && file.beginning().startsWith(EXACT) ? file.with(Mirror.NEVER) : file;
     }
 
     /** Returns the settings for a file: if it starts with {@link #EXACT}, nothing is left to detection. */

@@ -1,5 +1,6 @@
 package egoist.sim.data;
 
+import java.util.BitSet;
 import java.util.function.IntBinaryOperator;
 
 /**
@@ -35,6 +36,29 @@ final class Symmetry {
             }
         }
         return any;
+    }
+
+    /**
+     * Gives each direction that has no value the value of the reverse direction.
+     *
+     * @param kept the directions that stay without a value, as {@link #direction} numbers them
+     * @return the number of values that were copied
+     */
+    static long mirrorEach(int[][] values, BitSet kept) {
+        long copied = 0;
+        for (int from = 0; from < values.length; from++) {
+            for (int to = 0; to < values.length; to++) {
+                if (values[from][to] < 0 && values[to][from] >= 0 && !kept.get(direction(from, to))) {
+                    values[from][to] = values[to][from];
+                    copied++;
+                }
+            }
+        }
+        return copied;
+    }
+
+    static int direction(int from, int to) {
+        return from * Measurements.MAX_NODES + to;
     }
 
     /** Swaps senders and receivers in place and returns the network with an updated summary. */

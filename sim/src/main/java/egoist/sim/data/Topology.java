@@ -6,6 +6,7 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.ShortestPaths;
 import egoist.protocol.overlay.internal.MultiSourcePaths;
 import egoist.sim.data.internal.HeapLimit;
+import egoist.sim.data.internal.Mirror;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -287,8 +288,10 @@ final class Topology {
         // Some files list each link once although it works in both directions. If no link has a reverse link, and the
         // links as listed do not let every node reach every other, add the reverse links. A directed ring is left
         // unchanged.
-        if (!Symmetry.isStronglyConnected(values) && Symmetry.mirror(values, 1)) {
+        if (file.mirror() == Mirror.AUTO && !Symmetry.isStronglyConnected(values) && Symmetry.mirror(values, 1)) {
             notes.add("each link is given in one direction, which counts for both");
+        } else if (file.mirror() == Mirror.ALWAYS && Symmetry.mirrorEach(values, new BitSet()) > 0) {
+            notes.add("a link without a reverse counts for both directions, as the setting 'mirror' specifies");
         }
         long pairs = Symmetry.linkedPairs(values);
         boolean complete = new MatrixStatistics(values).missing == 0;

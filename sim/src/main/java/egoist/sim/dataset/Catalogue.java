@@ -104,7 +104,7 @@ final class Catalogue {
                     "round trips between 69 regions of AWS, Azure and GCP, premium tier",
                     "Apache-2.0",
                     SKYPLANE,
-                    Map.of("unit", "ms", "kind", "rtt", "missing", "none"),
+                    Map.of("unit", "ms", "kind", "rtt", "missing", "none", "mirror", "false"),
                     List.of(file(
                             SKYPLANE_LATENCY + "profiles/latency.csv",
                             850_404,

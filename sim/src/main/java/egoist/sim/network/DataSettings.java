@@ -12,6 +12,8 @@ import egoist.sim.data.Selection;
 import egoist.sim.data.Statistic;
 import egoist.sim.data.Unit;
 import egoist.sim.data.Wanted;
+import egoist.sim.data.internal.Mirror;
+import egoist.sim.data.internal.ReadSettings;
 import egoist.sim.network.internal.TableSettings;
 import java.nio.file.Path;
 import java.util.List;
@@ -98,6 +100,12 @@ public final class DataSettings {
                     List.of(AUTO, "true", "false", "yes", "no"),
                     "swap senders and receivers; auto: only if the corner of a matrix labels its rows as receivers"),
             Parameter.choice(
+                    "mirror",
+                    AUTO,
+                    List.of(AUTO, "true", "false", "yes", "no"),
+                    "give each unmeasured direction the value of the reverse one; auto: in a list of round trips, each"
+                            + " direction that has no row, and in other files only if one half is left out"),
+            Parameter.choice(
                     "paths",
                     AUTO,
                     List.of(AUTO, "best", "direct"),
@@ -122,12 +130,17 @@ public final class DataSettings {
         return Stream.of(first, second, third).flatMap(List::stream).toList();
     }
 
+    /** Returns the part of {@link #parse}'s result that {@link Forms#read} takes. */
+    public static Wanted wanted(Quantity quantity, Map<String, String> given) {
+        return parse(quantity, given).wanted();
+    }
+
     /**
      * Parses reader settings from the command line, which mean the same as the scenario keys of the same names.
      *
      * @throws IllegalArgumentException if a key is unknown or its value is invalid
      */
-    public static Wanted wanted(Quantity quantity, Map<String, String> given) {
+    public static ReadSettings parse(Quantity quantity, Map<String, String> given) {
         return quantity == Quantity.BANDWIDTH
                 ? bandwidth(new Parameters(BANDWIDTH, given))
                 : latency(new Parameters(LATENCY, given));
@@ -140,13 +153,21 @@ public final class DataSettings {
     }
 
     /** Returns the reader options that a scenario specifies for a file of delays. */
-    static Wanted latency(Parameters parameters) {
-        return wanted(Quantity.LATENCY, kind(parameters), parameters);
+    static ReadSettings latency(Parameters parameters) {
+        return new ReadSettings(wanted(Quantity.LATENCY, kind(parameters), parameters), mirror(parameters));
     }
 
     /** Returns the reader options that a scenario specifies for a file of bandwidths. */
-    static Wanted bandwidth(Parameters parameters) {
-        return wanted(Quantity.BANDWIDTH, null, parameters);
+    static ReadSettings bandwidth(Parameters parameters) {
+        return new ReadSettings(wanted(Quantity.BANDWIDTH, null, parameters), mirror(parameters));
+    }
+
+    private static Mirror mirror(Parameters parameters) {
+        return switch (parameters.choice("mirror")) {
+            case "true", "yes" -> Mirror.ALWAYS;
+            case "false", "no" -> Mirror.NEVER;
+            default -> Mirror.AUTO;
+        };
     }
 
     private static @Nullable Unit unit(Parameters parameters) {

@@ -4,11 +4,12 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.sim.data.DataException;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.FileSummary;
-import egoist.sim.data.Forms;
 import egoist.sim.data.Measurements;
 import egoist.sim.data.Node;
 import egoist.sim.data.Understood;
 import egoist.sim.data.Wanted;
+import egoist.sim.data.internal.Mirror;
+import egoist.sim.data.internal.ReadSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -43,8 +44,12 @@ final class Matrix {
      * @throws NetworkDataException if the file contains no measured network, or is ambiguous
      */
     static Matrix read(Path file, Wanted wanted) {
+        return read(file, new ReadSettings(wanted, Mirror.AUTO));
+    }
+
+    static Matrix read(Path file, ReadSettings settings) {
         try {
-            Measurements read = Forms.read(DataFile.of(file), wanted);
+            Measurements read = settings.read(DataFile.of(file));
             return new Matrix(file, read.values(), read);
         } catch (DataException e) {
             throw new NetworkDataException(e);
@@ -52,9 +57,9 @@ final class Matrix {
     }
 
     /** Reads a file with one matrix, or with several consecutive matrices of the same nodes. */
-    static List<Matrix> readStack(Path file, Wanted wanted) {
+    static List<Matrix> readStack(Path file, ReadSettings settings) {
         try {
-            return Forms.readSeries(DataFile.of(file), wanted).stream()
+            return settings.readSeries(DataFile.of(file)).stream()
                     .map(read -> new Matrix(file, read.values(), read))
                     .toList();
         } catch (DataException e) {

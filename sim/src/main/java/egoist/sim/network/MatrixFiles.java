@@ -3,7 +3,7 @@ package egoist.sim.network;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.sim.data.Quantity;
-import egoist.sim.data.Wanted;
+import egoist.sim.data.internal.ReadSettings;
 import egoist.sim.dataset.DataSet;
 import egoist.sim.dataset.DataSets;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class MatrixFiles {
      */
     private final Map<Reading, Matrix> known = new ConcurrentHashMap<>();
 
-    private record Reading(DataSet.RemoteFile file, Wanted wanted) {}
+    private record Reading(DataSet.RemoteFile file, ReadSettings settings) {}
 
     MatrixFiles(DataSets sets, Quantity quantity) {
         this.sets = sets;
@@ -68,7 +68,7 @@ final class MatrixFiles {
     Matrix matrix(Parameters parameters, String model) {
         return dataSet(parameters)
                 .map(set -> read(set, set.files().get(0), parameters))
-                .orElseGet(() -> Matrix.read(DataSettings.file(parameters, model), wanted(parameters, Map.of())));
+                .orElseGet(() -> Matrix.read(DataSettings.file(parameters, model), settings(parameters, Map.of())));
     }
 
     /**
@@ -89,15 +89,16 @@ final class MatrixFiles {
 
     private Matrix read(DataSet set, DataSet.RemoteFile file, Parameters parameters) {
         return known.computeIfAbsent(
-                new Reading(file, wanted(parameters, set.settings())),
-                reading -> Matrix.read(sets.fetch(set, file), reading.wanted()).noted(set.attribution()));
+                new Reading(file, settings(parameters, set.settings())),
+                reading ->
+                        Matrix.read(sets.fetch(set, file), reading.settings()).noted(set.attribution()));
     }
 
     /**
      * Returns the scenario's settings for reading the file. A setting left at {@code auto} takes its value from
      * {@code published}, the data set's own settings.
      */
-    private Wanted wanted(Parameters parameters, Map<String, String> published) {
+    private ReadSettings settings(Parameters parameters, Map<String, String> published) {
         if (published.isEmpty()) {
             return quantity == Quantity.BANDWIDTH
                     ? DataSettings.bandwidth(parameters)
@@ -109,6 +110,6 @@ final class MatrixFiles {
                     key.kind() == Parameter.Kind.CHOICE ? parameters.choice(key.name()) : parameters.text(key.name());
             settings.put(key.name(), value.equals("auto") ? published.getOrDefault(key.name(), value) : value);
         }
-        return DataSettings.wanted(quantity, settings);
+        return DataSettings.parse(quantity, settings);
     }
 }

@@ -1,6 +1,6 @@
 package egoist.sim.network;
 
-import egoist.sim.data.Wanted;
+import egoist.sim.data.internal.ReadSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,11 +83,11 @@ record SnapshotFiles(List<Path> files, List<String> notes) {
     }
 
     /** Reads all matrices in order, and checks that they have the same size. */
-    List<Matrix> read(Wanted wanted) {
+    List<Matrix> read(ReadSettings settings) {
         List<Matrix> matrices = new ArrayList<>();
         long cells = 0;
         for (Path file : files) {
-            for (Matrix matrix : Matrix.readStack(file, wanted)) {
+            for (Matrix matrix : Matrix.readStack(file, settings)) {
                 cells += (long) matrix.size() * matrix.size();
                 if (!matrices.isEmpty() && matrix.size() != matrices.get(0).size()) {
                     throw new NetworkDataException(file + ": has " + matrix.size() + " rows, "

@@ -253,7 +253,7 @@ public final class ScenarioCodes {
                         .append('\n'));
         return text.append("""
             These settings of the latency or bandwidth model override what the reader detects: format, from, to, value, where, sheet,
-            transpose, paths, unit, kind, missing, names and statistic. 'egoist sim data --help' has examples.\
+            transpose, mirror, paths, unit, kind, missing, names and statistic. 'egoist sim data --help' has examples.\
             """).toString();
     }
 

@@ -36,7 +36,9 @@ class DataCommandTest {
         String rows = " %% of its pairs are not measured in both directions%n";
         String expected =
                 ("rtt.csv: matrix, 5 nodes, names from the first row and column, round trips in ms, 41.5 to 313"
-                                + " ms, median 189, 15.0 %% not measured; from: rows, to: columns; unit from the default%nrow 1 (Oslo): 25"
+                                + " ms, median 189, 15.0 %% not measured; from: rows, to: columns; unit from the default%n"
+                                + "warning: the round trip is missing in one direction for 3 of 10 measured pairs; set 'mirror: true' to use it"
+                                + " for both, or 'mirror: false' if the other direction carries no traffic%nrow 1 (Oslo): 25"
                                 + rows + "row 2 (Rome): 25"
                                 + rows
                                 + "row 3 (Lima): 25" + rows + "row 5 (Perth): 75" + rows)
@@ -51,7 +53,7 @@ class DataCommandTest {
         String pairs = file("pairs.csv", "from,to,us,lat\nOslo,Rome,41500,1\nRome,Oslo,41700,1\nOslo,Lima,201326,1\n");
         Path plain = folder.resolve("plain.csv");
         Run.egoist("data", pairs, "--out", plain.toString()).expect(ExitCodes.OK);
-        assertEquals("0,nan,nan\n201.326,0,41.5\nnan,41.7,0\n", Files.readString(plain));
+        assertEquals("0,201.326,nan\n201.326,0,41.5\nnan,41.7,0\n", Files.readString(plain));
         assertEquals(
                 "index,name,lat,lon\n0,Lima,,\n1,Oslo,,\n2,Rome,,\n",
                 Files.readString(folder.resolve("plain.nodes.csv")));

@@ -44,9 +44,9 @@ class PairValuesTest {
 
     @Test
     void theStatisticOfAPairIsItsValue() throws IOException {
-        assertArrayEquals(new int[][] {{-1, 20, -1}, {36, -1, -1}, {-1, 7, -1}}, read(Statistic.MEDIAN));
-        assertArrayEquals(new int[][] {{-1, 10, -1}, {30, -1, -1}, {-1, 7, -1}}, read(Statistic.MINIMUM));
-        assertArrayEquals(new int[][] {{-1, 40, -1}, {36, -1, -1}, {-1, 7, -1}}, read(Statistic.MEAN));
+        assertArrayEquals(new int[][] {{-1, 20, -1}, {36, -1, 7}, {-1, 7, -1}}, read(Statistic.MEDIAN));
+        assertArrayEquals(new int[][] {{-1, 10, -1}, {30, -1, 7}, {-1, 7, -1}}, read(Statistic.MINIMUM));
+        assertArrayEquals(new int[][] {{-1, 40, -1}, {36, -1, 7}, {-1, 7, -1}}, read(Statistic.MEAN));
     }
 
     @Test
@@ -59,7 +59,7 @@ class PairValuesTest {
                 "first two columns",
                 ValueScale.of(Wanted.LATENCY, Unit.MILLISECONDS, Kind.ROUND_TRIP));
         assertArrayEquals(new int[][] {{-1, 5_000, 6_000}, {5_000, -1, -1}, {6_000, -1, -1}}, network.values());
-        assertTrue(network.understood().notes().get(0).contains("both directions"));
+        assertTrue(network.understood().notes().get(0).contains("2 directions without a row"));
         assertEquals(10, network.understood().spread().minimum());
         assertEquals(11, network.understood().spread().median());
     }

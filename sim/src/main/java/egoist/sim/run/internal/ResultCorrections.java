@@ -17,8 +17,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
-/** Names the reasons why a study had other results in versions up to 0.14. */
+/** Names the reasons why a study had other results in versions up to 0.15. */
 public final class ResultCorrections {
     private static final Pattern UP_TO_0_12 = Pattern.compile("0\\.(\\d|1[012])\\..*");
 
@@ -56,7 +57,22 @@ public final class ResultCorrections {
             reasons.add("'today' keeps links without a round trip, and its two-way rivals get an even k now;"
                     + " versions up to 0.14 dropped those links, and could study two values of k");
         }
+        if ((older || version.matches("0\\.1[345]\\..*")) && measuresOtherPairs(stored, sweep)) {
+            reasons.add(
+                    "a list of round trips is mirrored pair by pair now, except over a lost probe; versions up to 0.15"
+                            + " mirrored all pairs or none, as 'mirror: true' and 'mirror: false' do");
+        }
         return List.copyOf(reasons);
+    }
+
+    /** Returns whether the network's file now yields another share of measured pairs than the stored run had. */
+    private static boolean measuresOtherPairs(ResultFolder stored, Sweep sweep) {
+        JsonNode before = stored.manifest().path("data").path(0).path("not_measured");
+        return before.isNumber()
+                && sweep.data().stream()
+                        .limit(1)
+                        .filter(file -> !file.understood().choices().format().equals("matrix"))
+                        .anyMatch(file -> Math.abs(file.understood().missing() - before.asDouble()) > 1e-9);
     }
 
     private static boolean studiesRealOverlay(Scenario scenario) {
