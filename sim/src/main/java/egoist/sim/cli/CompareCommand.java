@@ -11,6 +11,7 @@ import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.Beside;
 import egoist.sim.report.compare.internal.Difference;
+import egoist.sim.report.compare.internal.NoVerdict;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.FolderModes;
@@ -162,10 +163,10 @@ final class CompareCommand implements Callable<Integer> {
             checkOtherReading(answer, answer(first, second, differences, tolerance.asPerCent()));
         }
         // The verdict on a real overlay answers the stored question, without a tolerance.
-        Optional<AdviceText> advice = second == null && !asked.given() && !ranking && tolerance.share() == 0
-                ? AdviceText.of(first)
-                : Optional.empty();
+        boolean stored = second == null && !asked.given() && !ranking && tolerance.share() == 0;
+        Optional<AdviceText> advice = stored ? AdviceText.of(first) : Optional.empty();
         advice.ifPresentOrElse(given -> printWithVerdict(answer, given), () -> print(answer, differences));
+        NoVerdict.of(first).filter(why -> stored).ifPresent(this::say);
         if (!isGate()) {
             return ExitCodes.OK;
         }

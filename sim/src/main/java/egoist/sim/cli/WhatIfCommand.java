@@ -25,7 +25,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 @Command(
         name = "what-if",
         description =
-                "Measures the running overlay, and simulates other policies on its delays. The answer is either to"
+                "Measures the running overlay, and simulates other policies on its delays. The verdict is either to"
                         + " keep what runs, or the command that deploys a better policy, with its gain.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -40,7 +40,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
             "0:done, whatever the verdict is",
             "1:a bug in Egoist",
             "2:no node answers, the files cannot be used, or the results cannot be written",
-            "4:some cells failed, so there is no verdict",
+            "4:some simulations failed, so there is no verdict",
             "130:interrupted"
         })
 final class WhatIfCommand implements Callable<Integer> {
@@ -88,7 +88,7 @@ final class WhatIfCommand implements Callable<Integer> {
 
     @Option(
             names = {"-q", "--quiet"},
-            description = "print only the answer and errors")
+            description = "print only the table, the verdict, warnings and errors")
     boolean quiet;
 
     @Mixin

@@ -12,6 +12,7 @@ import egoist.sim.deploy.internal.DeployFacts;
 import egoist.sim.experiment.Cell;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.report.compare.internal.AdviceText;
+import egoist.sim.report.compare.internal.NoVerdict;
 import egoist.sim.report.internal.PolicyNotes;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
@@ -263,7 +264,9 @@ public final class Manifest {
                     OwnOutcome.RECORDERS,
                     RecordingPolicies.labels(sweep.scenarios().values()));
         }
-        deployFacts.ifPresent(facts -> document.put(AdviceText.FACTS, facts));
+        deployFacts.ifPresentOrElse(
+                facts -> document.put(AdviceText.FACTS, facts),
+                () -> DeployFacts.whyNone(sweep).ifPresent(reason -> document.put(NoVerdict.FIELD, reason)));
         document.put("only", spec.only());
         document.put("shard", spec.shard() == null ? "" : spec.shard().toString());
         document.put("until_ci", spec.untilCi());

@@ -43,6 +43,12 @@ public record Sweep(Scenario base, Map<Point, Scenario> scenarios) {
         return new QuestionBlock(this).notes();
     }
 
+    /** Returns why the study lacks the row {@code today} although it asks for it, and what would add it. */
+    @Internal
+    public Optional<String> whyNoPresentLinks() {
+        return TodaysLinks.whyLeftOut(base);
+    }
+
     /** Returns what limits the answers of a run, as far as the scenario shows it. */
     public List<Note> notes() {
         return AnswerLimits.of(this);

@@ -65,7 +65,8 @@ final class TodaysLinks {
     private static String obstacle(Scenario scenario, FileSummary delays) {
         int members = delays.understood().nodes();
         if (!Files.isRegularFile(links(delays))) {
-            return "there is no " + links(delays).getFileName() + " beside the delays";
+            return "there is no " + links(delays).getFileName()
+                    + " beside the delays; list the present links in it, as from,to";
         }
         if (scenario.partialViews()) {
             return "peers with partial views cannot follow a file of links";
@@ -77,9 +78,16 @@ final class TodaysLinks {
         if (!scenario.peers().equals(List.of(members))
                 || !scenario.groups().isEmpty()
                 || scenario.game().newcomers() > 0) {
-            return "it needs exactly the " + members + " members as peers, without groups or newcomers";
+            return "the peers must be exactly the " + members + " members, without groups or newcomers";
         }
         return "";
+    }
+
+    static Optional<String> whyLeftOut(Scenario scenario) {
+        return delays(scenario)
+                .map(delays -> obstacle(scenario, delays))
+                .filter(why -> !why.isEmpty())
+                .map(why -> "it needs the row '" + KEY + "', but " + why);
     }
 
     static List<String> notes(Scenario scenario) {

@@ -2,6 +2,7 @@ package egoist.sim.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.ExitCodes;
@@ -174,14 +175,14 @@ class WhatIfTest {
 
     /** Hidden members in one LAN have round trips to each other, so the simulation does not show the danger. */
     @Test
-    void whatDeployWouldRefuseIsPassedOver() throws IOException {
+    void whatDeployWouldRefuseIsNotRecommended() throws IOException {
         String delays = overlay(12, 2, false);
         Files.writeString(
                 folder.resolve("mine.members.csv"),
                 "name,hidden,policy,k\n" + "h,true,,\n".repeat(9) + "o,false,,\n".repeat(3));
         String said = words(
                 whatIf(delays, "--set=seeds=5", "--set=policies=best-response").out());
-        assertTrue(said.endsWith("it may leave hidden members without links. Keep what runs. "), said);
+        assertTrue(said.endsWith("it may leave members behind a NAT without links. Keep what runs. "), said);
     }
 
     @Test
@@ -249,8 +250,51 @@ class WhatIfTest {
 
     @Test
     void aPartOfTheStudyHasNoVerdict() throws IOException {
-        assertTrue(
-                verdict(overlay(8, 2, false), "--only=policy != best-response").isMissingNode());
+        String delays = overlay(8, 2, false);
+        assertTrue(verdict(delays, "--only=policy != best-response").isMissingNode());
+        String said = words(
+                whatIf(delays, "--only=policy != best-response", "--quiet").out());
+        assertTrue(said.contains("no verdict on the overlay: some simulations of the study are missing"), said);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--set=seeds=2, there is no mine.links.csv beside the delays",
+        "--set=peers=6, must be exactly the 8 members",
+        "--set=metric=load, by the metric delay"
+    })
+    void everyOutputSaysWhyThereIsNoVerdict(String setting, String reason) throws IOException {
+        String delays = overlay(8, 2, false);
+        if (reason.contains("links.csv")) {
+            Files.delete(folder.resolve("mine.links.csv"));
+        }
+        for (String format : List.of("table", "markdown", "csv", "json")) {
+            Run run = whatIf(delays, setting, "--set=policies=k-closest,k-random", "--quiet", "--format=" + format);
+            String said = words(format.equals("csv") ? run.err() : run.out());
+            assertTrue(said.contains("There is no verdict") && said.contains(reason), said);
+        }
+        assertTrue(words(Run.egoist("compare", folder.resolve("out").toString()).err())
+                .contains(reason));
+        assertTrue(Files.readString(folder.resolve("out/report.html")).contains("There is no verdict"));
+    }
+
+    @Test
+    void roundTripsThatOnlyOneEndMeasuredGiveTheSameVerdict() throws IOException {
+        String delays = overlay(12, 2, true);
+        List<String[]> matrix = Files.readAllLines(folder.resolve("mine.csv")).stream()
+                .map(row -> row.split(",", -1))
+                .toList();
+        JsonNode whole = verdict(delays, "--set=policies=balanced-best-response");
+        StringBuilder list = new StringBuilder("from,to,rtt_ms\n");
+        for (int from = 0; from < 12; from++) {
+            for (int to = 0; to < Math.max(6, from); to++) {
+                list.append(from + "," + to + "," + matrix.get(from)[to] + "\n");
+            }
+        }
+        Files.writeString(folder.resolve("mine.csv"), list);
+        assertEquals(whole, verdict(delays, "--set=policies=balanced-best-response"));
+        assertNotEquals(
+                whole, verdict(delays, "--set=policies=balanced-best-response", "--set=network.latency.mirror=false"));
     }
 
     @Test
@@ -286,7 +330,7 @@ class WhatIfTest {
                 .out()
                 .endsWith("  egoist node deploy --policy '{policy: balanced-best-response, busy-at: 9}' --k 6\n"));
         String none = whatIf(delays, "--set=seeds=5", unfit).out();
-        assertTrue(none.contains("passed over: it builds hubs") && none.contains("Keep what runs"), none);
+        assertTrue(none.contains("not recommended: it builds hubs") && none.contains("Keep what runs"), none);
         assertTrue(whatIf(overlay(5, 2, true)).out().endsWith("Keep what runs.\n"), "a full mesh cannot be beaten");
     }
 

@@ -50,6 +50,18 @@ public final class DeployFacts {
         }
     }
 
+    /** Returns why {@link #of} is empty although the study asks for a real overlay's links; otherwise nothing. */
+    public static Optional<String> whyNone(Sweep sweep) {
+        if (!sweep.base().setting(PresentOverlay.TODAY).equals("true")
+                || sweep.base().setting("network.latency.file").isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                sweep.whyNoPresentLinks()
+                        .orElse(
+                                "it needs a study by the metric delay that varies only the policy and k, without the keys 'sweep' and 'compare'"));
+    }
+
     private static Map<String, Object> facts(Scenario scenario, PresentOverlay overlay) {
         Map<String, Object> facts = new LinkedHashMap<>();
         overlay.running().ifPresent(policy -> facts.put("running", running(policy, overlay, scenario)));
@@ -111,7 +123,7 @@ public final class DeployFacts {
             HiddenMembers members = overlay.reach();
             return members.exceedOneWayLinks(node.policy(), node.degree())
                             || members.exceedInLinks(node.policy(), node.degree())
-                    ? "may leave hidden members without links"
+                    ? "may leave members behind a NAT without links"
                     : "";
         } catch (IllegalArgumentException e) {
             return "is refused by nodes: " + e.getMessage();

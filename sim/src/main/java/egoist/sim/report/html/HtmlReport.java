@@ -4,6 +4,7 @@ import egoist.program.Sha256;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.report.compare.internal.AdviceText;
 import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.NoVerdict;
 import egoist.sim.report.compare.internal.Ranking;
 import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
@@ -87,6 +88,8 @@ public final class HtmlReport {
         Map<String, Object> data = ReportData.of(folder, answer);
         answer.ifPresent(given -> data.put("answer", AnswerData.of(given, folder)));
         AdviceText.of(folder).ifPresent(advice -> data.put(AdviceText.FIELD, advice.json()));
+        NoVerdict.of(folder)
+                .ifPresent(why -> data.put(AdviceText.FIELD, Map.of("summary", List.of(why), "notes", List.of())));
         data.put("notes", NoteData.of(folder, answer));
         Map<String, String> parts = new LinkedHashMap<>();
         parts.put("title", escapeHtml(folder.name()) + " – Egoist");

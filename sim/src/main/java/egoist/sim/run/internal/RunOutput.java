@@ -12,6 +12,7 @@ import egoist.sim.report.compare.internal.AnswerSummary;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.BriefNotes;
 import egoist.sim.report.compare.internal.FaultLines;
+import egoist.sim.report.compare.internal.NoVerdict;
 import egoist.sim.report.internal.GroupTable;
 import egoist.sim.report.internal.ModeTables;
 import egoist.sim.report.internal.Paragraphs;
@@ -42,6 +43,7 @@ public final class RunOutput {
     private final Optional<Answer> answer;
     private final Optional<AnswerTable> table;
     private final Optional<AdviceText> advice;
+    private final Optional<String> noVerdict;
     private final List<Answer.Setting> ranked;
     private final boolean asked;
     private final List<Note> limits;
@@ -55,7 +57,9 @@ public final class RunOutput {
         this.rows = run.summary(reference);
         this.answer = answer;
         this.table = answer.map(AnswerTable::new);
-        this.advice = AdviceText.of(new ResultFolder(run.directory()));
+        ResultFolder folder = new ResultFolder(run.directory());
+        this.advice = AdviceText.of(folder);
+        this.noVerdict = NoVerdict.of(folder);
         this.ranked = answer.map(Answer::rankingOfCosts).orElse(List.of());
         this.asked = answer.filter(each -> !each.isDefault()).isPresent();
         this.limits = limits;
@@ -66,6 +70,7 @@ public final class RunOutput {
     public List<String> notes() {
         List<String> notes = new ArrayList<>(advice.map(AdviceText::notes).orElse(List.of()));
         notes.addAll(answerNotes());
+        noVerdict.ifPresent(notes::add);
         return notes;
     }
 
@@ -73,9 +78,11 @@ public final class RunOutput {
         return answer.map(each -> new AnswerNotes(each).texts(details)).orElseGet(() -> Note.texts(limits));
     }
 
-    /** Returns the verdict that ends the answer about a real overlay; empty for other studies. */
+    /** Returns the verdict that ends the answer about a real overlay, or why there is none; empty for other studies. */
     public String verdict() {
-        return advice.map(each -> each.closing(columns)).orElse("");
+        return advice.map(each -> each.closing(columns))
+                .or(() -> noVerdict.map(why -> AdviceText.wrapped(List.of(why), columns)))
+                .orElse("");
     }
 
     /** @param terse whether a pipe gets the short answer about a real overlay too */
@@ -119,6 +126,10 @@ public final class RunOutput {
     }
 
     public String markdown() {
+        return markdownResults() + noVerdict.map(why -> "\n" + why + "\n").orElse("");
+    }
+
+    private String markdownResults() {
         String costs = ResultTable.of(rows, ResultTable.Format.MARKDOWN, asked ? List.of() : answerNotes(), ranked)
                 + ModeTables.of(run.modes(), ResultTable.Format.MARKDOWN, columns);
         return asked
@@ -136,6 +147,7 @@ public final class RunOutput {
     public String json() {
         Map<String, Object> fields = AnswerTable.json(table, limits);
         advice.ifPresent(each -> fields.put(AdviceText.FIELD, each.json()));
+        noVerdict.ifPresent(why -> fields.put(NoVerdict.FIELD, why));
         return ResultTable.json(rows, fields);
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
 
 /**
  * The rule that decides whether a real overlay should keep what it runs, or deploy another policy.
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
 record Advice(AdviceRow today, Optional<AdviceRow> running, boolean adapts, List<AdviceRow> rivals) {
     /** Shorter paths are worth a deployment from this gain on. Nodes differ from their simulation by about 2 %. */
     static final double MIN_GAIN = 0.03;
+
+    /** The number of seeds that is suggested after a single one, which shows no spread. */
+    private static final int SEEDS_FOR_A_TEST = 10;
 
     /** Returns the row to beat. An overlay that has not yet settled gains by waiting, and not by a deployment. */
     AdviceRow baseline() {
@@ -65,11 +69,32 @@ record Advice(AdviceRow today, Optional<AdviceRow> running, boolean adapts, List
         return row.missing() < before.missing() || row.gainOver(before) >= MIN_GAIN;
     }
 
+    boolean isRunning(AdviceRow row) {
+        return running.filter(row::equals).isPresent();
+    }
+
+    /** Estimates how many seeds make a candidate's gain over the baseline significant. */
+    int seedsNeeded(AdviceRow row) {
+        DescriptiveStatistics differences = new DescriptiveStatistics(differences(row));
+        int seeds = row.runs().size();
+        // Holm's correction divides the level by at most the number of candidates.
+        return seeds < 2
+                ? SEEDS_FOR_A_TEST
+                : SeedsNeeded.seeds(
+                        Math.abs(differences.getMean()) / differences.getStandardDeviation(),
+                        seeds,
+                        Ranking.LEVEL / candidates().size());
+    }
+
     private double pValue(AdviceRow row) {
+        return Judge.pValue(differences(row));
+    }
+
+    private double[] differences(AdviceRow row) {
         AdviceRow baseline = baseline();
-        return Judge.pValue(IntStream.range(0, row.runs().size())
+        return IntStream.range(0, row.runs().size())
                 .mapToDouble(seed -> row.runs().get(seed).value(ResultColumn.PATH_COST)
                         - baseline.runs().get(seed).value(ResultColumn.PATH_COST))
-                .toArray());
+                .toArray();
     }
 }

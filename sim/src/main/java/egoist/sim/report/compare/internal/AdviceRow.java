@@ -1,6 +1,7 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.policy.internal.PolicyProfile;
+import egoist.sim.report.Numbers;
 import egoist.sim.report.results.ResultRows;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
@@ -36,6 +37,17 @@ record AdviceRow(Treatment treatment, List<ResultRows.Run> runs, String entry, S
     /** Returns the share by which its paths are shorter than those of another row. */
     double gainOver(AdviceRow other) {
         return 1 - pathCost() / other.pathCost();
+    }
+
+    /** Returns how its paths compare with those of another row, as in "2.0 % shorter". */
+    String lengthAgainst(AdviceRow other) {
+        double gain = gainOver(other);
+        return percent(Math.abs(gain)) + (gain < 0 ? " longer" : " shorter");
+    }
+
+    /** A share above 0 is never shown as 0. */
+    static String percent(double share) {
+        return share > 0 && share < 0.0005 ? "under 0.1 %" : Numbers.fixed(100 * share, 1) + " %";
     }
 
     /** Returns whether the manual recommends its policy for nodes, because it avoids hubs, and so loses few paths in a crash. */

@@ -24,9 +24,7 @@ record AdviceRows(Advice advice, List<AdviceRow> meshes, JsonNode facts) {
     static Optional<AdviceRows> of(ResultFolder folder) {
         JsonNode manifest = folder.manifest();
         JsonNode facts = manifest.path(AdviceText.FACTS);
-        if (!facts.isObject()
-                || !manifest.path("status").asString("").equals("complete")
-                || !(manifest.path("shard").asString("") + manifest.path("only").asString("")).isEmpty()) {
+        if (!facts.isObject() || isPartial(manifest)) {
             return Optional.empty();
         }
         Map<Treatment, List<ResultRows.Run>> runs = folder.runs().stream()
@@ -49,6 +47,11 @@ record AdviceRows(Advice advice, List<AdviceRow> meshes, JsonNode facts) {
                     row.path("obstacle").asString("")));
         });
         return rows.stream().filter(AdviceRows::isToday).findFirst().map(today -> sorted(today, rows, facts));
+    }
+
+    static boolean isPartial(JsonNode manifest) {
+        return !manifest.path("status").asString("").equals("complete")
+                || !(manifest.path("shard").asString("") + manifest.path("only").asString("")).isEmpty();
     }
 
     private static AdviceRows sorted(AdviceRow today, List<AdviceRow> rows, JsonNode facts) {

@@ -1,5 +1,7 @@
 package egoist.sim.report.compare.internal;
 
+import static egoist.sim.report.compare.internal.AdviceRow.percent;
+
 import egoist.cli.internal.Terminal;
 import egoist.config.internal.Messages;
 import egoist.sim.report.Numbers;
@@ -31,19 +33,21 @@ public final class AdviceText {
 
     private static final int WIDTH = 80;
 
-    /** Rivals hardly lose by a smaller share of pairs that they cannot choose. */
+    /** The other policies hardly lose by a smaller share of pairs that they cannot choose. */
     private static final double MAX_UNMEASURED = 0.05;
 
     private final Advice advice;
     private final List<AdviceRow> meshes;
     private final JsonNode facts;
     private final Optional<AdviceRow> change;
+    private final AdviceReasons reasons;
 
-    private AdviceText(Advice advice, List<AdviceRow> meshes, JsonNode facts) {
+    AdviceText(Advice advice, List<AdviceRow> meshes, JsonNode facts) {
         this.advice = advice;
         this.meshes = meshes;
         this.facts = facts;
         this.change = advice.change();
+        this.reasons = new AdviceReasons(advice, meshes);
     }
 
     /** Returns nothing unless the folder has the finished study of a real overlay. */
@@ -61,7 +65,7 @@ public final class AdviceText {
         }
         if (facts.path("unmeasured").asDouble(0) > MAX_UNMEASURED) {
             notes.add(percent(facts.path("unmeasured").asDouble(0))
-                    + " of the pairs have no measured delay, so no rival could choose them");
+                    + " of the pairs have no measured delay, so no policy could link them");
         }
         if (running.isObject() && !running.has("row_policy")) {
             notes.add("the running policy " + running.path("policy").asString("")
@@ -75,39 +79,19 @@ public final class AdviceText {
         return notes;
     }
 
-    /** Returns the verdict, after the reason why the best row is passed over, if it is. */
+    /** Returns the verdict, after the reasons against rows that look better. */
     public List<String> sentences() {
         return Stream.concat(
-                        passedOver().stream(),
+                        reasons.sentences().stream(),
                         Stream.of(change.map(this::deploy).orElseGet(this::keep)))
                 .toList();
     }
 
-    private Optional<String> passedOver() {
-        AdviceRow chosen = change.orElse(advice.baseline());
-        return advice.rivals().stream()
-                .findFirst()
-                .filter(best -> AdviceRow.BEST_FIRST.compare(best, chosen) < 0)
-                .map(best -> best.treatment().policy() + " is passed over: it " + reason(best) + ".");
-    }
-
-    private String reason(AdviceRow best) {
-        if (!best.obstacle().isEmpty()) {
-            return best.obstacle();
-        }
-        if (change.isPresent() && advice.improvements().contains(best)) {
-            return "leads by only " + percent(best.gainOver(change.get()));
-        }
-        String gain = percent(best.gainOver(advice.baseline()));
-        return Advice.isWorthwhile(best, advice.baseline())
-                ? "is not significant; raise 'seeds'"
-                : "gains only " + gain + ", under " + Math.round(100 * Advice.MIN_GAIN) + " %";
-    }
-
     private String deploy(AdviceRow row) {
         AdviceRow baseline = advice.baseline();
-        String beyond =
-                baseline.equals(advice.today()) ? "" : " (" + length(row, baseline) + " than the running policy's row)";
+        String beyond = baseline.equals(advice.today())
+                ? ""
+                : " (" + row.lengthAgainst(baseline) + " than the running policy's row)";
         return "Deploy " + row.name() + ": it has " + gain(row) + beyond + missing(row)
                 + (facts.has("running")
                         ? ". Run this where the overlay was founded or 'dev' was started:"
@@ -128,30 +112,20 @@ public final class AdviceText {
         }
         return keep + "."
                 + (advice.today().missing() > 0
-                        ? " No candidate connects more pairs, and "
-                                + percent(advice.today().missing()) + " have no path."
+                        ? " Today " + percent(advice.today().missing())
+                                + " of the pairs have no path, but no policy that can be deployed connects more."
                         : "");
     }
 
     private String gain(AdviceRow row) {
-        return length(row, advice.today()) + " paths than today";
-    }
-
-    private static String length(AdviceRow row, AdviceRow other) {
-        double gain = row.gainOver(other);
-        return percent(Math.abs(gain)) + (gain < 0 ? " longer" : " shorter");
+        return row.lengthAgainst(advice.today()) + " paths than today";
     }
 
     private String missing(AdviceRow row) {
         return advice.today().missing() == 0 && row.missing() == 0
                 ? ""
-                : ", and " + percent(row.missing()) + " of the pairs have no path instead of "
-                        + percent(advice.today().missing());
-    }
-
-    /** A share above 0 is never shown as 0. */
-    private static String percent(double share) {
-        return share > 0 && share < 0.0005 ? "under 0.1 %" : Numbers.fixed(100 * share, 1) + " %";
+                : ", and " + percent(row.missing()) + " of the pairs have no path, against "
+                        + percent(advice.today().missing()) + " today";
     }
 
     /** Returns the command that deploys the advised policy; empty if the overlay should keep what it runs. */
@@ -166,8 +140,12 @@ public final class AdviceText {
         List<String> lines =
                 new ArrayList<>(notes().stream().map(note -> "note: " + note).toList());
         lines.addAll(sentences());
-        return Paragraphs.wrapped(lines, columns == Terminal.NONE ? WIDTH : Math.min(columns, Paragraphs.WIDTH))
-                + (change.isPresent() ? "  " + command() + "\n" : "");
+        return wrapped(lines, columns) + (change.isPresent() ? "  " + command() + "\n" : "");
+    }
+
+    /** Wraps the lines of a verdict, also for a pipe. */
+    public static String wrapped(List<String> lines, int columns) {
+        return Paragraphs.wrapped(lines, columns == Terminal.NONE ? WIDTH : Math.min(columns, Paragraphs.WIDTH));
     }
 
     public String markdown() {
@@ -181,6 +159,7 @@ public final class AdviceText {
         Stream.of(
                         advice.running().stream(),
                         change.stream(),
+                        reasons.rows(),
                         advice.rivals().stream().limit(1))
                 .forEach(rows -> rows.forEach(shown::add));
         // The heading, the names of the columns and an empty line take three.
@@ -217,7 +196,7 @@ public final class AdviceText {
     }
 
     private String label(AdviceRow row) {
-        return advice.running().filter(row::equals).isPresent()
+        return advice.isRunning(row)
                 ? facts.path("running").path("policy").asString("") + " (running)"
                 : row.treatment().policy();
     }

@@ -90,7 +90,11 @@ final class SeedsNeeded {
     static int seeds(Margin margin, int present, double level) {
         double deviation =
                 margin.halfWidth() * Math.sqrt(present) / distribution(present).inverseCumulativeProbability(0.975);
-        double effect = Math.abs(margin.difference()) / deviation;
+        return seeds(Math.abs(margin.difference()) / deviation, present, level);
+    }
+
+    /** @param effect the mean difference in standard deviations of the seeds' differences */
+    static int seeds(double effect, int present, double level) {
         int seeds = present + 1;
         while (seeds <= MAX_SEEDS && pValue(effect, seeds) >= level) {
             seeds += 1 + seeds / 20;

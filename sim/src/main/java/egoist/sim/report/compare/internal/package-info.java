@@ -10,6 +10,7 @@
  *   <li>{@code AnswerNotes} merges the notes of {@code ShownLimits} and {@code ValueNotes}, and selects those that matter.
  *   <li>{@code AnswerText}, {@code AnswerSummary}, {@code AnswerTable}, {@code TradeOff} and {@code ReachCurves} only present an answer.
  *   <li>{@code Advice} is the rule for the verdict on a real overlay. {@code AdviceRows} reads its rows, and {@code AdviceText} presents it.
+ *       {@code AdviceReasons} explains the rows that are not recommended, and {@code NoVerdict} a missing verdict.
  * </ol>
  *
  * <p>Seeds are paired only if {@code RunWorlds} shows that they ran on the same networks; otherwise {@code Welch} compares the
