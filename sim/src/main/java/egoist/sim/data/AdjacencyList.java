@@ -1,93 +1,38 @@
 package egoist.sim.data;
 
+import egoist.sim.data.AdjacencyLines.Line;
 import egoist.sim.data.LinkFile.Ends;
-import egoist.sim.data.internal.HeapLimit;
 import egoist.sim.data.internal.Numbers;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads links from lines with a node and its neighbours, such as {@code a b c} or {@code a: b, c}. */
 final class AdjacencyList {
     static final String FORMAT = "adjacency";
 
-    private static final int MAX_TITLES = 3;
-    private static final Pattern LABELLED = Pattern.compile("(.+?)\\s*+:(?=\\s|$)\\s*+\\[?(.*?)]?");
-    private static final Pattern HEADER = Pattern.compile("(?i)(\\w++[\\s,;:]++(neighbou?rs|peers|links)"
-            + "|(node|peer)([ _]?id)?([\\s,;]++(neighbou?r|peer)[ _]?\\d++)++)[\\s,;]*+");
-
-    private static final Pattern FIRST_HEADING =
-            Pattern.compile("(?i)(node|peer|host)?[ _]?(id|name|index)?|from|source|src");
-
-    /** pandas and R write no heading above the names of the rows. */
-    private static final Pattern EMPTY_CORNER = Pattern.compile("(\"\")?[,;\t]\"?\\w");
-
-    private static final Pattern PUNCTUATION = Pattern.compile("\\s*+[,;|]\\s*+");
-    private static final Pattern SPACES = Pattern.compile("\\s++");
-    private static final Pattern AFTER_NODE = Pattern.compile("[\\s:]++");
-    private static final Pattern QUOTED = Pattern.compile("^'(.+)'$");
-
     /** A JSON object with more lists than this is hardly a table with a list for each column. */
     private static final int MAX_COLUMNS = 4;
-
-    private static final Pattern COMMENT = Pattern.compile("(?m)(^|\\s)#.*|^(%|```|sep=).*");
 
     /** The second line of NetworkX's {@code write_adjlist}. */
     private static final Pattern NETWORKX = Pattern.compile("#.*\\n# GMT ");
 
-    /** @param isLabelled whether a colon separates the node from its neighbours */
-    private record Line(String place, String node, List<String> neighbours, boolean isLabelled) {
-        Stream<String> names() {
-            return Stream.concat(Stream.of(node), neighbours.stream());
-        }
-
-        Line with(Stream<String> others) {
-            return new Line(place, node, others.toList(), isLabelled);
-        }
-    }
-
     private final DataFile file;
-    private final List<Line> lines = new ArrayList<>();
-    private final List<Line> titles = new ArrayList<>();
-    private final Set<String> owners = new HashSet<>();
-    private final char separator;
-    private boolean hasHeader;
-    private long count;
+    private final AdjacencyLines parsed;
 
     private AdjacencyList(DataFile file) {
         this.file = file;
-        // Spaces separate names only if nothing else does.
-        String data =
-                COMMENT.matcher(withoutHeader(file.beginning())).replaceAll("").replaceAll("\"[^\"\\n]*+\"", "");
-        this.separator = (char) "\t;,"
-                .chars()
-                .filter(mark -> data.indexOf(mark) >= 0)
-                .findFirst()
-                .orElse(' ');
+        this.parsed = new AdjacencyLines(file);
     }
 
-    /** The header that a refusal advises has a comma, whatever separates the names below it. */
-    private static String withoutHeader(String text) {
-        return text.lines().filter(line -> !isHeader(line)).collect(Collectors.joining("\n"));
-    }
-
-    private static boolean isHeader(String line) {
-        return HEADER.matcher(line.replace("\"", "").strip()).matches();
-    }
-
-    /** Returns whether the setting {@code format: adjacency} applies to a file, which it does not to other JSON or Markdown. */
+    /** Returns whether the setting {@code format: adjacency} is worth advising for a file. */
     static boolean canRead(DataFile file) {
-        return Records.isJson(file) ? isObjectOfLists(new JsonInput(file)) : !new MarkdownFormat().recognises(file);
+        return Records.isJson(file)
+                ? AdjacencyLines.isObjectOfLists(new JsonInput(file))
+                : !new MarkdownFormat().recognises(file) && !AdjacencyLines.hasMixedHeader(file);
     }
 
     /** Returns null unless the file is an adjacency list, by its contents or by the setting {@code format}. */
@@ -95,178 +40,17 @@ final class AdjacencyList {
         boolean given = FORMAT.equals(selection.format());
         if (given) {
             Forms.requireSupported(file, Wanted.LATENCY.with(selection), "an adjacency list", Set.of());
+            if (AdjacencyLines.hasMixedHeader(file)) {
+                throw DataException.in(
+                        file.path(),
+                        "an adjacency list has the node in its first column, and only neighbours in the others; reorder or remove the columns");
+            }
         } else if (selection.format() != null || selection.sheet() != null || selection.namesColumns()) {
             return null;
         }
         AdjacencyList list = new AdjacencyList(file);
-        if (Records.isJson(file)) {
-            return (list.parseJson() && list.isUnmistakable()) || given ? list.links() : null;
-        }
-        if (!list.parse(!given)) {
-            return null;
-        }
-        list.removeTitles();
-        if (given) {
-            list.splitFirstCells();
-        }
-        list.splitCells();
-        return given || list.isUnmistakable() ? list.links() : null;
-    }
-
-    /** @param distinct whether to give up, and return false, at a node's second line, which an edge list soon has */
-    private boolean parse(boolean distinct) {
-        try (FieldLines input = new FieldLines(file)) {
-            while (input.next()) {
-                String text = COMMENT.matcher(input.text()).replaceFirst("").strip();
-                if (lines.size() < MAX_TITLES && isHeader(text)) {
-                    lines.clear();
-                    owners.clear();
-                    hasHeader = true;
-                    continue;
-                }
-                Matcher labelled = LABELLED.matcher(text);
-                List<String> names =
-                        names(labelled.matches() ? labelled.group(1) + separator + labelled.group(2) : text);
-                if (names.isEmpty()) {
-                    continue;
-                }
-                if (distinct && !hasHeader && !labelled.matches() && owners.contains(names.get(0))) {
-                    return false;
-                }
-                add(new Line(input.place(), names.get(0), names.subList(1, names.size()), labelled.matches()));
-            }
-        }
-        return true;
-    }
-
-    private static boolean isObjectOfLists(JsonInput input) {
-        Collection<Object> lists = JsonInput.members(input.outline()).values();
-        return !lists.isEmpty()
-                && lists.stream()
-                        .allMatch(value ->
-                                value instanceof List<?> list && list.stream().allMatch(String.class::isInstance));
-    }
-
-    /** Reads an object with a list for each node, as NetworkX's {@code to_dict_of_lists} returns it. */
-    private boolean parseJson() {
-        JsonInput input = new JsonInput(file);
-        if (!isObjectOfLists(input)) {
-            return false;
-        }
-        input.forEach((node, value) -> add(new Line(
-                file.path().toString(),
-                node,
-                JsonInput.elements(value).stream().map(String::valueOf).toList(),
-                true)));
-        return true;
-    }
-
-    private void add(Line line) {
-        count += 1 + line.neighbours.size();
-        HeapLimit.require(file.path(), LinkFile.BYTES_PER_LINK * count);
-        owners.add(line.node);
-        lines.add(line);
-    }
-
-    private List<String> names(String text) {
-        return TableDialect.split(text, separator).stream()
-                .filter(cell -> !cell.isEmpty())
-                // pandas writes the numbers of a column with empty cells as 12.0.
-                .map(cell -> UnusedColumns.isNodeNumber(cell) ? cell.replace(".0", "") : cell)
-                .toList();
-    }
-
-    /** Removes the titles and a header of any wording from the first lines. */
-    private void removeTitles() {
-        int end = 0;
-        for (int at = 0; at < Math.min(MAX_TITLES, lines.size() - 1); at++) {
-            if (at == 0 && !hasHeader && EMPTY_CORNER.matcher(file.beginning()).lookingAt()) {
-                end = 1;
-            } else if (occursBelow(at, Stream.of(lines.get(at).node))) {
-                break;
-            } else if (isTitle(at)) {
-                end = at + 1;
-            }
-        }
-        titles.addAll(lines.subList(0, end));
-        lines.subList(0, end).clear();
-        owners.clear();
-        lines.forEach(line -> owners.add(line.node));
-    }
-
-    private boolean isTitle(int at) {
-        Line line = lines.get(at);
-        List<Line> body = lines.subList(Math.min(MAX_TITLES, lines.size() - 1), lines.size());
-        if (!line.isLabelled && body.stream().allMatch(Line::isLabelled)) {
-            return true;
-        }
-        if (line.names().noneMatch(UnusedColumns::isNodeNumber)
-                && body.stream().flatMap(Line::names).allMatch(UnusedColumns::isNodeNumber)) {
-            return true;
-        }
-        boolean counted = IntStream.range(0, line.neighbours.size())
-                .allMatch(index -> line.neighbours.get(index).equals(Integer.toString(index)));
-        return FIRST_HEADING.matcher(line.node).matches() && (counted || !occursBelow(at, line.names()));
-    }
-
-    private boolean occursBelow(int at, Stream<String> names) {
-        Set<String> wanted = names.collect(Collectors.toSet());
-        return lines.stream().skip(at + 1L).flatMap(Line::names).anyMatch(wanted::contains);
-    }
-
-    /** Splits the first cells of lines such as {@code a b,c} and {@code a:b,c}, if no other cell looks like them. */
-    private void splitFirstCells() {
-        Predicate<String> joined = AFTER_NODE.asPredicate();
-        if (lines.stream().allMatch(line -> line.neighbours.isEmpty() || (!line.isLabelled && joined.test(line.node)))
-                && lines.stream().flatMap(line -> line.neighbours.stream()).noneMatch(joined)
-                && lines.stream().anyMatch(line -> !line.neighbours.isEmpty())) {
-            List<Line> before = List.copyOf(lines);
-            lines.clear();
-            owners.clear();
-            for (Line line : before) {
-                List<String> first = AFTER_NODE.splitAsStream(line.node).toList();
-                add(new Line(line.place, first.get(0), List.of(), false)
-                        .with(Stream.concat(first.stream().skip(1), line.neighbours.stream())));
-            }
-        }
-    }
-
-    /** Splits the cells that list several nodes, and removes the marks with which short rows are padded. */
-    private void splitCells() {
-        if (isOneCellEach() && owners.stream().noneMatch(PUNCTUATION.asPredicate())) {
-            replaceCells(cell -> PUNCTUATION.splitAsStream(
-                    cell.startsWith("[") && cell.endsWith("]") ? cell.substring(1, cell.length() - 1) : cell));
-        }
-        // A cell such as "New York" may as well be one node that has no line of its own.
-        boolean lists = isOneCellEach()
-                && owners.stream().noneMatch(SPACES.asPredicate())
-                && 4 * neighbours().filter(SPACES.asPredicate()).count()
-                        > neighbours().count();
-        replaceCells(cell ->
-                lists || (!owners.contains(cell) && SPACES.splitAsStream(cell).allMatch(owners::contains))
-                        ? SPACES.splitAsStream(cell)
-                        : Stream.of(cell));
-        replaceCells(cell -> owners.contains(cell)
-                ? Stream.of(cell)
-                : MissingValues.contains(cell) || cell.equals("-1")
-                        ? Stream.of()
-                        : Stream.of(QUOTED.matcher(cell).replaceFirst("$1")));
-    }
-
-    private boolean isOneCellEach() {
-        return lines.stream().allMatch(line -> line.neighbours.size() <= 1);
-    }
-
-    private Stream<String> neighbours() {
-        return lines.stream().flatMap(line -> line.neighbours.stream());
-    }
-
-    private void replaceCells(Function<String, Stream<String>> names) {
-        lines.replaceAll(line -> line.with(line.neighbours.stream().flatMap(names)));
-    }
-
-    private boolean isMarked() {
-        return hasHeader || lines.stream().allMatch(Line::isLabelled);
+        boolean split = Records.isJson(file) ? list.parsed.parseJson() : list.parsed.parseText(given);
+        return given || (split && list.isUnmistakable()) ? list.links() : null;
     }
 
     /** Returns whether the lines cannot be single links with weights, or a table with a title or header. */
@@ -274,50 +58,57 @@ final class AdjacencyList {
         if (NETWORKX.matcher(file.beginning()).lookingAt() && !file.beginning().contains("{")) {
             return true;
         }
-        Set<String> listed = neighbours().collect(Collectors.toSet());
-        long strays = lines.stream().filter(line -> isStray(line, listed)).count();
+        Set<String> listed = parsed.neighbours().collect(Collectors.toSet());
+        long strays =
+                parsed.lines.stream().filter(line -> isStray(line, listed)).count();
         if (Records.isJson(file)) {
-            return 2 * strays < lines.size()
-                    || (lines.size() > MAX_COLUMNS && !LinkTable.isHeader(List.copyOf(owners), Selection.AUTO));
+            return 2 * strays < parsed.lines.size()
+                    || (parsed.lines.size() > MAX_COLUMNS
+                            && !LinkTable.isHeader(List.copyOf(parsed.owners), Selection.AUTO));
         }
-        if (isMarked()) {
-            return !listed.isEmpty();
+        if (parsed.isMarked()) {
+            return parsed.hasHeader || !listed.isEmpty();
         }
-        if (isOneCellEach() || strays > 0 || titles.stream().anyMatch(line -> !line.neighbours.isEmpty())) {
+        if (parsed.mayHaveHeader && parsed.titles.isEmpty() && strays == 0 && !listed.isEmpty()) {
+            return true;
+        }
+        if (parsed.isOneCellEach()
+                || strays > 0
+                || parsed.titles.stream().anyMatch(line -> !line.neighbours().isEmpty())) {
             return false;
         }
-        Set<String> nodes = new HashSet<>(owners);
-        lines.forEach(line -> line.neighbours.stream().limit(1).forEach(nodes::add));
+        Set<String> nodes = new HashSet<>(parsed.owners);
+        parsed.lines.forEach(line -> line.neighbours().stream().limit(1).forEach(nodes::add));
         // Three numbers in every line may be a ring with weights.
-        boolean weights = lines.stream()
-                .allMatch(line -> line.neighbours.size() == 2
-                        && Amount.of(line.neighbours.get(1)).isNumber());
+        boolean weights = parsed.lines.stream()
+                .allMatch(line -> line.neighbours().size() == 2
+                        && Amount.of(line.neighbours().get(1)).isNumber());
         return nodes.containsAll(listed) && !weights;
     }
 
     private boolean isStray(Line line, Set<String> listed) {
-        boolean apart = !line.neighbours.isEmpty()
-                && !listed.contains(line.node)
-                && line.neighbours.stream().noneMatch(owners::contains);
+        boolean apart = !line.neighbours().isEmpty()
+                && !listed.contains(line.node())
+                && line.neighbours().stream().noneMatch(parsed.owners::contains);
         return apart
-                || line.neighbours.contains(line.node)
-                || Set.copyOf(line.neighbours).size() < line.neighbours.size();
+                || line.neighbours().contains(line.node())
+                || Set.copyOf(line.neighbours()).size() < line.neighbours().size();
     }
 
     private LinkFile links() {
-        List<Ends> links = lines.stream()
-                .flatMap(line -> line.neighbours.stream().map(to -> new Ends(line.place, line.node, to, false)))
+        List<Ends> links = parsed.lines.stream()
+                .flatMap(line -> line.neighbours().stream().map(to -> new Ends(line.place(), line.node(), to, false)))
                 .toList();
         LinkFile read = LinkFile.ofOneOverlay(file, links, Numbers.AUTO, FORMAT);
         Understood summary = read.understood();
-        if (!titles.isEmpty()) {
-            summary = summary.withChoices(
-                    summary.choices().withLeftOut(List.of(titles.size() + " with a title or header"), List.of()));
+        if (!parsed.titles.isEmpty()) {
+            summary = summary.withChoices(summary.choices()
+                    .withLeftOut(List.of(parsed.titles.size() + " with a title or header"), List.of()));
         }
-        if (!isMarked()
+        if (!parsed.isMarked()
                 && !links.isEmpty()
-                && !lines.get(0).neighbours.isEmpty()
-                && !occursBelow(0, lines.get(0).names())) {
+                && !parsed.lines.get(0).neighbours().isEmpty()
+                && !parsed.occursBelow(0, parsed.lines.get(0).names())) {
             summary = summary.warned(
                     "no node of the first line occurs in another; if it is a title or header, start it with '# '");
         }

@@ -52,7 +52,8 @@ final class LinkRows {
         if (isMatrix()) {
             return "write one link in each row, as from,to";
         }
-        boolean listed = mayBeAdjacencyList && alike().equals(unused.all());
+        boolean sideBySide = headed && unused.all().stream().map(unused::title).anyMatch(unused.title(owner)::equals);
+        boolean listed = mayBeAdjacencyList && !sideBySide && alike().equals(unused.all());
         if (listed && unused.filled(neighbour) != unused.filled(owner)) {
             return AS_ADJACENCY_LIST;
         }

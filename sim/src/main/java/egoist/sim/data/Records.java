@@ -269,7 +269,7 @@ public final class Records {
             throw DataException.in(
                     file.path(),
                     unused.describe(found) + "; "
-                            + (found.size() > 1 || !names.label().equals(names.title) && hasHeader()
+                            + (found.size() > 1 || (!names.label().equals(names.title) && hasHeader())
                                     ? "write one node in each row, and remove those columns"
                                     : "if each row describes only one node, set 'name: " + names.label() + "'"));
         }

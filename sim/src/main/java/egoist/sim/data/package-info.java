@@ -22,7 +22,7 @@
  *   <li>Graphs: {@code GmlParser}, {@code GraphMlParser}, {@code NodeLinkJson} and {@code EdgeListFormat} feed {@code GraphReader}.
  *       {@code Topology} turns the links of every graph format into a matrix.
  *   <li>Records: {@code Records} reads stakes ({@code StakeFile}, {@code StakeColumns}), links ({@code LinkFile},
- *       {@code LinkTable}, {@code LinkGraph}, {@code AdjacencyList}) and sessions with the parts for lists of pairs.
+ *       {@code LinkTable}, {@code LinkGraph}, {@code AdjacencyList}, {@code AdjacencyLines}) and sessions with the parts for lists of pairs.
  *   <li>Checks: {@code UnusedColumns} finds node names in the columns that a reading leaves out. {@code LinkRows} adds
  *       the rules for links, whose nodes are often numbers.
  *   <li>Other files: {@code NodeLabels} and {@code ServerNames} name nodes, and {@code PlainForm} writes a matrix.

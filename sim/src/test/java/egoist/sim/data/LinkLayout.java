@@ -109,6 +109,7 @@ record LinkLayout(String name, String head, String body, String ends) {
                         List.of("edges", "", ends),
                         List.of("from and to", "from" + mark + "to\n", ends),
                         List.of("weights", "", weighted),
+                        List.of("title", "Overlay links\n" + String.join(mark, "from", "to", "weight\n"), weighted),
                         List.of("headed weights", String.join(mark, "source", "target", "weight\n"), weighted),
                         List.of(
                                 "delays",

@@ -101,6 +101,9 @@ class WholeLinkFileTest {
                 .flatMap(line -> line.getValue().stream().map(to -> line.getKey() + ">" + to))
                 .collect(Collectors.toSet());
         for (LinkLayout layout : LinkLayout.all(crawl, random)) {
+            if (!layout.isAdjacencyList() && beginsWithItsCounts(layout.ends())) {
+                continue;
+            }
             String which = "seed " + seed + ", " + layout.name() + ":\n"
                     + layout.text().lines().limit(7).collect(Collectors.joining("\n")) + "\n";
             files++;
@@ -116,6 +119,13 @@ class WholeLinkFileTest {
                 }
             }
         }
+    }
+
+    /** A first link that happens to equal the numbers of the other nodes and links is a line of counts for any reader. */
+    private static boolean beginsWithItsCounts(String ends) {
+        List<String> names = List.of(ends.split("[\\s,;]"));
+        List<String> others = names.subList(2, names.size());
+        return names.subList(0, 2).equals(List.of("" + Set.copyOf(others).size(), "" + others.size() / 2));
     }
 
     /** Tries every remedy whose condition holds for the layout, as its owner would know. */
