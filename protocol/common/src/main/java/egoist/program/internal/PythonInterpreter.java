@@ -18,6 +18,7 @@ public final class PythonInterpreter {
             "import sys;sys.version_info>=(3,10) and sys.stdout.buffer.write(sys.executable.encode())";
 
     private static final int PROBE_SECONDS = 30;
+    private static final String AUTOMATIC_INSTALL = "PYTHON_MANAGER_AUTOMATIC_INSTALL";
 
     private PythonInterpreter() {}
 
@@ -60,14 +61,25 @@ public final class PythonInterpreter {
     }
 
     /**
+     * Python's install manager downloads a runtime on any launch if there is none. The older launcher {@code py} does so if one
+     * of its two variables is set, to whatever value.
+     */
+    static void forbidInstalling(Map<String, String> environment) {
+        environment
+                .keySet()
+                .removeIf(name -> name.matches("(?i)PYLAUNCHER_(ALLOW|ALWAYS)_INSTALL|" + AUTOMATIC_INSTALL));
+        environment.put(AUTOMATIC_INSTALL, "false");
+    }
+
+    /**
      * Runs a candidate, and returns its interpreter's path. Looking at the file is not enough: the Microsoft Store's
      * placeholder has the same path as the Python that the Store installs, but only prints advice and fails.
      */
     private static Optional<String> probe(String... command) {
         try {
-            Process process = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+            ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
+            forbidInstalling(builder.environment());
+            Process process = builder.start();
             process.getOutputStream().close();
             if (process.onExit()
                     .completeOnTimeout(process, PROBE_SECONDS, TimeUnit.SECONDS)

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -20,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the search on Windows, with shell scripts in place of its programs. {@code .ci/platforms} runs a real one. */
-@Tag("slow")
 @EnabledOnOs({OS.LINUX, OS.MAC})
 class PythonInterpreterTest {
     @TempDir
@@ -34,6 +34,7 @@ class PythonInterpreterTest {
         install("my venv/python.exe", "printf 'a greeting\\r\\n/venv'");
         install("plain/python3.exe", "printf /plain");
         install("launcher/py.exe", "[ \"$1\" = -3 ] && printf /launched");
+        install("manager/python.exe", "[ \"$PYTHON_MANAGER_AUTOMATIC_INSTALL\" = false ] || printf /just-installed");
     }
 
     private void install(String name, String script) throws IOException {
@@ -44,11 +45,13 @@ class PythonInterpreterTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({
         "store;my venv, /venv",
         "my venv;plain, /venv",
         "launcher;missing;plain, /plain",
         "store;old;launcher, /launched",
+        "manager;plain, /plain",
         "store;old,"
     })
     void takesTheFirstProgramThatIsANewPython(String folders, String expected) {
@@ -56,6 +59,17 @@ class PythonInterpreterTest {
                 .map(folder -> "\"" + root.resolve(folder) + "\"")
                 .collect(Collectors.joining(";;"));
         assertEquals(Optional.ofNullable(expected), PythonInterpreter.onWindows(Map.of("Path", path)));
+    }
+
+    @Test
+    void theSearchForbidsBothLaunchersToInstallPython() {
+        Map<String, String> environment = new HashMap<>(Map.of(
+                "Python_Manager_Automatic_Install", "true",
+                "PYLAUNCHER_ALLOW_INSTALL", "0",
+                "pylauncher_always_install", "1",
+                "PY_PYTHON", "3.12"));
+        PythonInterpreter.forbidInstalling(environment);
+        assertEquals(Map.of("PYTHON_MANAGER_AUTOMATIC_INSTALL", "false", "PY_PYTHON", "3.12"), environment);
     }
 
     @Test
