@@ -42,9 +42,14 @@ if not "%errorlevel%"=="0" goto bad_java
 rem The options are those of the shell launcher. Java refuses contradicting ones, so the user's take precedence.
 set _egoist_user=-%JAVA_TOOL_OPTIONS% %JDK_JAVA_OPTIONS% %_JAVA_OPTIONS%
 set "_egoist_user=%_egoist_user:"=%"
+rem cmd ignores case when it replaces text, so a search for GC alone would also find -Xlog:gc.
+set "_egoist_rest=%_egoist_user:+UseParallelGC=%"
+set "_egoist_rest=%_egoist_rest:+UseG1GC=%"
+set "_egoist_rest=%_egoist_rest:+UseZGC=%"
+set "_egoist_rest=%_egoist_rest:+UseShenandoahGC=%"
+set "_egoist_rest=%_egoist_rest:+UseEpsilonGC=%"
 if "%_egoist_module%"=="sim" goto sim
 set _egoist_options="@%_egoist_home%\node\packaging\egoist-node.options"
-set "_egoist_rest=%_egoist_user:GC=%"
 set "_egoist_rest=%_egoist_rest:-Xms=%"
 set "_egoist_rest=%_egoist_rest:HeapFreeRatio=%"
 if not "%_egoist_rest%"=="%_egoist_user%" set "_egoist_options=--enable-native-access=ALL-UNNAMED"
@@ -52,7 +57,7 @@ goto run
 :sim
 set "_egoist_options=-Dkryo.unsafe=false -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000"
 set "_egoist_options=%_egoist_options% -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000"
-if "%_egoist_user:GC=%"=="%_egoist_user%" set "_egoist_options=%_egoist_options% -XX:+UseParallelGC"
+if "%_egoist_rest:+UseSerialGC=%"=="%_egoist_user%" set "_egoist_options=%_egoist_options% -XX:+UseParallelGC"
 if "%_egoist_user:MaxRAM=%"=="%_egoist_user%" set "_egoist_options=%_egoist_options% -XX:MaxRAMPercentage=60"
 
 :run
