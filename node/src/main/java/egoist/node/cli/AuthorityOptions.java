@@ -2,8 +2,8 @@ package egoist.node.cli;
 
 import egoist.cli.UserError;
 import egoist.node.config.NodeConfig;
-import egoist.node.config.internal.ConfigSource;
 import egoist.node.fleet.internal.LocalAuthority;
+import egoist.text.internal.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,8 +35,8 @@ final class AuthorityOptions {
 
     /** Returns these options for another command line, each after a blank. */
     String arguments() {
-        return (directory == null ? "" : " --ca " + ConfigSource.word(directory))
-                + (passwordFile == null ? "" : " --ca-password-file " + ConfigSource.word(passwordFile));
+        return (directory == null ? "" : " --ca " + Shell.word(directory))
+                + (passwordFile == null ? "" : " --ca-password-file " + Shell.word(passwordFile));
     }
 
     /** Checks and converts the value of {@code --wait}. */

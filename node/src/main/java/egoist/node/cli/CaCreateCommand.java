@@ -9,6 +9,7 @@ import egoist.node.fleet.internal.KeyFiles;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.internal.AuthorityFolder;
 import egoist.protocol.annotation.Internal;
+import egoist.text.internal.Shell;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -92,11 +93,11 @@ public final class CaCreateCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.println("created the authority of overlay " + overlay + ", valid " + days + " days");
         out.println("  keep safe, offline if possible:  " + files.keyStore() + " and its password file");
-        String issue = "egoist node ca issue --ca " + directory + " --name n1 --out n1";
+        String issue = "egoist node ca issue --ca " + Shell.word(directory) + " --name n1 --out n1";
         if (mayReplace) {
             out.println("to replace the authority in " + earlier + ", append " + files.certificate()
                     + " to every node's ca.crt, and run this for each member:");
-            out.println("  egoist node ca renew --ca " + directory + " --name NAME");
+            out.println("  egoist node ca renew --ca " + Shell.word(directory) + " --name NAME");
             out.println("for a separate overlay, run: " + issue);
         } else {
             out.println("  copy to every node:              " + files.certificate());

@@ -37,7 +37,7 @@ import tools.jackson.databind.JsonNode;
         footerHeading = "%nExamples:%n",
         footer = {
             "  egoist node connect db1:5432",
-            "  ssh -o 'ProxyCommand egoist node connect %%h:%%p' db1",
+            "  ssh -o \"ProxyCommand egoist node connect %%h:%%p\" db1",
         })
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class ConnectCommand implements Callable<Integer> {

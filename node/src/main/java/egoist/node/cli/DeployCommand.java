@@ -24,6 +24,7 @@ import egoist.node.identity.internal.DeploymentStore;
 import egoist.node.identity.internal.RevocationList;
 import egoist.node.internal.Deployment;
 import egoist.node.internal.LinkSettings;
+import egoist.text.internal.Shell;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ import tools.jackson.databind.JsonNode;
         footerHeading = "%nExamples:%n",
         footer = {
             "  egoist node deploy --policy balanced-best-response --k 6",
-            "  egoist node deploy --policy '{policy: balanced-best-response, busy-at: 12}'",
+            "  egoist node deploy --policy \"{policy: balanced-best-response, busy-at: 12}\"",
             "  egoist node deploy --check"
         })
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
@@ -254,13 +255,9 @@ final class DeployCommand implements Callable<Integer> {
     private String command(LinkSettings links) {
         Stream<String> locating = Stream.concat(options.flags().entrySet().stream(), options.sets().entrySet().stream())
                 .filter(flag -> flag.getKey().matches(LOCATING))
-                .map(flag -> " --" + flag.getKey() + " " + word(flag.getValue()));
-        return "egoist node deploy --policy " + word(links.policy().yaml()) + " --k " + links.degree()
+                .map(flag -> " --" + flag.getKey() + " " + Shell.word(flag.getValue()));
+        return "egoist node deploy --policy " + Shell.word(links.policy().yaml()) + " --k " + links.degree()
                 + ConfigSource.configOption(options.file()) + authority.arguments() + trialOption.arguments()
                 + locating.collect(Collectors.joining());
-    }
-
-    private static String word(String text) {
-        return text.matches("[\\w./:,@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

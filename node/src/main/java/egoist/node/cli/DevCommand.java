@@ -27,6 +27,7 @@ import egoist.node.http.Token;
 import egoist.node.log.internal.LogSetup;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.annotation.Internal;
+import egoist.text.internal.Shell;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -210,7 +211,7 @@ public final class DevCommand implements Callable<Integer> {
             out.println("  messages  " + messages.text());
             out.println("  files     " + folder.path());
             String apiOption = api.port() == NodeFormat.API_PORT && !hasRealNode() ? "" : " --api " + address;
-            String tokenOption = trialOption.isEmpty() ? "" : " --token-file " + ConfigSource.word(token);
+            String tokenOption = trialOption.isEmpty() ? "" : " --token-file " + Shell.word(token);
             suggest(out, apiOption, trialOption, tokenOption);
             WarmUp warmUp = trial.warmUp();
             for (long second = 0; (seconds <= 0 || second < seconds) && !ended.await(1, TimeUnit.SECONDS); second++) {

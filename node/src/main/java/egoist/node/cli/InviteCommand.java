@@ -62,7 +62,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  egoist node invite --name server --expose '22 to laptop' --for laptop",
+            "  egoist node invite --name server --expose \"22 to laptop\" --for laptop",
             "  egoist node invite --for desktop --days 30",
             "  egoist node invite -c /etc/egoist/node.yaml"
         })

@@ -60,8 +60,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  egoist node join --name laptop --forward '2222 -> server:22'",
-            "  egoist node join --expose '22 to all' < token.txt",
+            "  egoist node join --name laptop --forward \"2222 -> server:22\"",
+            "  egoist node join --expose \"22 to all\" < token.txt",
             "  sudo egoist node join -c /etc/egoist/node.yaml"
         })
 @SuppressWarnings("NullAway.Init") // picocli injects the fields

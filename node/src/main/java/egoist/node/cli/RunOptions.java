@@ -18,6 +18,7 @@ import egoist.node.fleet.internal.DeployedConfig;
 import egoist.node.log.internal.LogSetup;
 import egoist.node.log.internal.NodeLog;
 import egoist.node.service.internal.BackgroundNode;
+import egoist.text.internal.Shell;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -124,6 +125,7 @@ final class RunOptions {
                 && written.dataDirectory().equals(config.dataDirectory())
                 && written.api().tokenFile().equals(config.api().tokenFile())
                 && (options.source() != null || Files.notExists(ConfigSource.DEFAULT_FILE));
-        return found ? "'egoist node leave" + ConfigSource.configOption(options.source()) + "'" : "'kill " + pid + "'";
+        String kill = Shell.local() == Shell.POSIX ? "kill " : "taskkill /F /PID ";
+        return "'" + (found ? "egoist node leave" + ConfigSource.configOption(options.source()) : kill + pid) + "'";
     }
 }

@@ -40,9 +40,9 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  egoist node subscribe news",
-            "  egoist node subscribe 'sensors/+/temperature' 'alarms/#' --show-topic",
+            "  egoist node subscribe \"sensors/+/temperature\" \"alarms/#\" --show-topic",
             "  egoist node subscribe news --format json --for 60",
-            "  egoist node subscribe 'meter/#' --session recorder >> readings.txt",
+            "  egoist node subscribe \"meter/#\" --session recorder >> readings.txt",
             "  egoist node subscribe builds --count 1 --format raw > build.tar"
         })
 @SuppressWarnings("NullAway.Init") // picocli injects the fields

@@ -5,6 +5,7 @@ import egoist.node.client.internal.NodeExitCodes;
 import egoist.node.config.NodeFormat;
 import egoist.node.config.internal.ConfigSource;
 import egoist.node.demo.internal.TrialFolder;
+import egoist.text.internal.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ final class TrialOption {
     private static @Nullable String realOption(Map<String, String> environment) {
         Path file = Objects.requireNonNullElse(new ConfigFileOption(environment).named(), ConfigSource.DEFAULT_FILE);
         if (Files.exists(file)) {
-            return "-c " + ConfigSource.word(file);
+            return "-c " + Shell.word(file);
         }
         return Files.exists(Path.of("ca", "ca.p12")) ? "--ca ca" : null;
     }
@@ -99,6 +100,6 @@ final class TrialOption {
 
     /** Returns the option that selects an overlay, after a blank. */
     static String argument(TrialFolder trial) {
-        return " --trial " + ConfigSource.word(trial.path());
+        return " --trial " + Shell.word(trial.path());
     }
 }

@@ -1,5 +1,7 @@
 package egoist.node.internal;
 
+import egoist.text.internal.Shell;
+
 /** Words the advice for a name that is bound to an earlier member, so that all commands and logs give the same. */
 public final class NameAdvice {
     /** The text with which a node refuses a member whose name it has bound to another. Other versions compare it. */
@@ -9,14 +11,18 @@ public final class NameAdvice {
 
     /** Returns the command that releases a name, in a form that a shell reads unchanged. */
     public static String forget(String name) {
-        boolean plain = name.matches("[\\p{L}\\p{N}_][\\p{L}\\p{M}\\p{N}._-]*");
-        String argument = plain ? " " + name : "=\"" + name.replaceAll("[\"$`\\\\]", "\\\\$0") + "\"";
-        return "'egoist node members --forget" + argument + "'";
+        return forget(name, Shell.local());
     }
 
-    /** Describes a refusal by {@code member} of this node, whose name is {@code self}. */
+    /** Members choose their names, so no outer quotes may cancel those of a name. */
+    private static String forget(String name, Shell shell) {
+        String command = "egoist node members --forget" + (name.startsWith("-") ? "=" : " ") + shell.quote(name);
+        return command.contains("'") ? command : "'" + command + "'";
+    }
+
+    /** Describes a refusal by {@code member} of this node, whose name is {@code self}. That machine's shell is unknown. */
     public static String refused(String member, String self) {
         return member + " does not accept this node as " + self + ": " + TAKEN
-                + " there; if this machine replaces that member, run " + forget(self) + " on " + member;
+                + " there; if this machine replaces that member, run " + forget(self, Shell.POSIX) + " on " + member;
     }
 }

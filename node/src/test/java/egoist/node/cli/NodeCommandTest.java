@@ -114,6 +114,8 @@ class NodeCommandTest {
         assertEquals(0, run(arguments.toArray(String[]::new)));
         String help = out.toString();
         assertTrue(help.contains("Examples:") && help.contains("egoist node " + String.join(" ", command)), help);
+        assertTrue(
+                help.lines().noneMatch(line -> line.matches("  (egoist|ssh) .*'.*")), "cmd.exe has no single quotes");
         assertTrue(help.contains("Exit codes:") && help.contains("the node does not answer"), help);
         assertEquals(-1, help.indexOf(0x1b), "colours where there is no terminal");
         assertTrue(help.lines().allMatch(line -> line.length() <= 80), help);

@@ -133,7 +133,8 @@ class MemberNamesTest {
     @Test
     void theAdviceQuotesANameForTheShell() {
         assertEquals("'egoist node members --forget zürich-1'", NameAdvice.forget("zürich-1"));
-        assertEquals("'egoist node members --forget=\"a \\$(b)\"'", NameAdvice.forget("a $(b)"));
+        assertEquals("'egoist node members --forget=\"-a (b)\"'", NameAdvice.forget("-a (b)"));
+        assertEquals("egoist node members --forget 'a $(b)'", NameAdvice.forget("a $(b)"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package egoist.cli;
 import egoist.config.Format;
 import egoist.config.Nearest;
 import egoist.protocol.annotation.Internal;
+import egoist.text.internal.Shell;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,7 +117,7 @@ public final class Mistakes implements IParameterExceptionHandler {
         boolean valueFollows =
                 next > 0 && next < arguments.size() && !arguments.get(next).startsWith("-");
         String value = parts.length > 1 ? parts[1] : valueFollows ? arguments.get(next) : "VALUE";
-        return Optional.of(options.contains("--" + key) ? "--" + key : "--set " + key + "=" + value);
+        return Optional.of(options.contains("--" + key) ? "--" + key : "--set " + Shell.word(key + "=" + value));
     }
 
     /** Returns the valid name nearest to a mistyped one. The singular and plural of a word count as near. */

@@ -9,6 +9,7 @@ import egoist.protocol.parameter.Durations;
 import egoist.sim.realtime.internal.Host;
 import egoist.sim.realtime.internal.HostInput;
 import egoist.sim.realtime.internal.Hosts;
+import egoist.text.internal.Shell;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +27,11 @@ import picocli.CommandLine.Option;
 final class HostArguments {
     private static final int MIN_KEY_CHARACTERS = 32;
     private static final String DEFAULT_TIMEOUT = "5m";
-    private static final String NEW_KEY = "create one with: (umask 077; head -c 32 /dev/urandom | base64 > run.key)";
+    private static final String NEW_KEY = "create one with: "
+            + (Shell.local() == Shell.POSIX
+                    ? "(umask 077; head -c 32 /dev/urandom | base64 > run.key)"
+                    : "powershell -Command \"New-Item run.key; icacls run.key /inheritance:r /grant:r ((whoami)+':F');"
+                            + " Set-Content run.key (New-Guid),(New-Guid)\"");
 
     @Option(
             names = "--hosts",
@@ -80,7 +85,7 @@ final class HostArguments {
             Terminal.say(
                     err,
                     "warning: other users may read the key, and join the run with it; run: chmod 600 "
-                            + ScenarioArguments.quoted(keyFile.toString()));
+                            + Shell.word(keyFile));
         }
         err.flush();
     }
@@ -102,10 +107,10 @@ final class HostArguments {
         if (file == null || keyFile == null || place == null) {
             return "";
         }
-        return " --hosts " + ScenarioArguments.quoted(file.toString())
-                + " --key-file " + ScenarioArguments.quoted(keyFile.toString())
-                + " --place " + ScenarioArguments.quoted(place)
-                + (timeout.equals(DEFAULT_TIMEOUT) ? "" : " --wait " + ScenarioArguments.quoted(timeout));
+        return " --hosts " + Shell.word(file)
+                + " --key-file " + Shell.word(keyFile)
+                + " --place " + Shell.word(place)
+                + (timeout.equals(DEFAULT_TIMEOUT) ? "" : " --wait " + Shell.word(timeout));
     }
 
     Hosts.Setup setup(List<Host> hosts, int peers, List<HostInput> inputs, Consumer<String> progress) {

@@ -9,6 +9,7 @@ import egoist.sim.program.PolicyTemplate;
 import egoist.sim.run.RunFolder;
 import egoist.sim.run.ShippedScenarios;
 import egoist.sim.scenario.ScenarioSchema;
+import egoist.text.internal.Shell;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -84,7 +85,7 @@ final class InitCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new UserError("cannot write " + file + ": " + RunFolder.reason(e), e);
         }
-        spec.commandLine().getOut().println("wrote " + file + "; run it with: egoist sim run " + file);
+        spec.commandLine().getOut().println("wrote " + file + "; run it with: egoist sim run " + Shell.word(file));
         return ExitCodes.OK;
     }
 
@@ -110,9 +111,10 @@ final class InitCommand implements Callable<Integer> {
         out.println("wrote " + file + "; scenarios may start the programs in " + allowed);
         out.println(
                 rule
-                        ? "test it: egoist sim check --rule " + file + "; name it in a scenario with 'forwarding: "
-                                + file + "'"
-                        : "compare it: egoist sim run quickstart --set policies=best-response," + file);
+                        ? "test it: egoist sim check --rule " + Shell.word(file)
+                                + "; name it in a scenario with 'forwarding: " + file + "'"
+                        : "compare it: egoist sim run quickstart --set "
+                                + Shell.word("policies=best-response," + file));
         return ExitCodes.OK;
     }
 

@@ -12,6 +12,7 @@ import egoist.sim.recording.internal.RecordingFiles;
 import egoist.sim.recording.internal.StoppableClock;
 import egoist.sim.run.Interruption;
 import egoist.sim.run.RunFolder;
+import egoist.text.internal.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -193,13 +194,11 @@ final class RecordCommand implements Callable<Integer> {
     }
 
     private List<String> nextSteps() {
-        String simulated = ScenarioArguments.quoted(out.resolve("simulated").toString());
+        String simulated = Shell.word(out.resolve("simulated"));
         return List.of(
                 "the recording is in " + out + "; to simulate the overlay and compare, and to try other policies:",
-                "  egoist sim run "
-                        + ScenarioArguments.quoted(
-                                out.resolve(RecordingFiles.SCENARIO).toString()) + " --out " + simulated,
-                "  egoist sim compare " + ScenarioArguments.quoted(out.toString()) + " " + simulated,
-                "  egoist sim what-if " + ScenarioArguments.quoted(out.toString()));
+                "  egoist sim run " + Shell.word(out.resolve(RecordingFiles.SCENARIO)) + " --out " + simulated,
+                "  egoist sim compare " + Shell.word(out) + " " + simulated,
+                "  egoist sim what-if " + Shell.word(out));
     }
 }

@@ -38,6 +38,7 @@ import egoist.sim.scenario.ScenarioCodes;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.store.CellKeys;
 import egoist.sim.store.CellStore;
+import egoist.text.internal.Shell;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -323,7 +324,8 @@ final class RunCommand implements Callable<Integer> {
                 && job.cells.stream().anyMatch(cell -> job.grid.scenario(cell).mode() == Mode.LIVE)) {
             throw new UserError(
                     "mode live needs this machine's clock and sockets to itself, so it cannot run on Spark; run the other"
-                            + " modes there with --only 'mode != live', then repeat the command without --engine and --only");
+                            + " modes there with --only " + Shell.word("mode != live")
+                            + ", then repeat the command without --engine and --only");
         }
         DryRun before = DryRun.of(
                 job.grid,

@@ -28,6 +28,7 @@ import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.SpeedUp;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.scenario.Unused;
+import egoist.text.internal.Shell;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -289,8 +290,8 @@ final class RunMessages {
                 failure.cause().printStackTrace(err);
             }
             err.println("  alone: " + command.apply(failure.cell()) + " --only "
-                    + ScenarioArguments.quoted(failure.cell().condition()) + " --out "
-                    + ScenarioArguments.quoted(folder.directory() + ".alone"));
+                    + Shell.word(failure.cell().condition()) + " --out "
+                    + Shell.word(folder.directory() + ".alone"));
         }
         again.forEach((message, times) -> {
             if (times > 1) {

@@ -1,6 +1,5 @@
 package egoist.sim.cli;
 
-import egoist.cli.internal.Terminal;
 import egoist.config.Checked;
 import egoist.config.Problem;
 import egoist.config.Source;
@@ -11,6 +10,7 @@ import egoist.sim.run.internal.SimulationFile;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.scenario.Sweep;
+import egoist.text.internal.Shell;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -61,14 +61,9 @@ final class ScenarioArguments {
 
     /** Returns the shell command that runs this scenario with these overrides. */
     String command() {
-        StringBuilder command = new StringBuilder("egoist sim run " + quoted(file.toString()));
-        overrides().forEach(override -> command.append(" --set ").append(quoted(override)));
+        StringBuilder command = new StringBuilder("egoist sim run " + Shell.word(file));
+        overrides().forEach(override -> command.append(" --set ").append(Shell.word(override)));
         return command.toString();
-    }
-
-    /** Quotes an argument for a POSIX shell, if necessary. */
-    static String quoted(String argument) {
-        return Terminal.quoted(argument);
     }
 
     /**

@@ -17,6 +17,7 @@ import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.scenario.internal.TimedFaults;
+import egoist.text.internal.Shell;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -67,7 +68,7 @@ final class Shortcuts {
         /** Returns the options on a line of their own, so that they can be copied, and their effect below them. */
         String text(double scale, int width) {
             String options = shortcut.settings.stream()
-                    .map(setting -> " --set " + (setting.contains("[") ? "'" + setting + "'" : setting))
+                    .map(setting -> " --set " + Shell.word(setting))
                     .collect(Collectors.joining());
             String effect = "    takes about " + Stopwatch.rough(time.seconds(scale)) + ", but " + shortcut.loss;
             return "\n " + options + "\n" + Terminal.fitted(effect, width, 4);

@@ -10,6 +10,7 @@ import egoist.sim.network.BandwidthModel;
 import egoist.sim.network.LatencyModel;
 import egoist.sim.network.internal.HostDelays;
 import egoist.sim.network.internal.HostedLatency;
+import egoist.text.internal.Shell;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +49,8 @@ final class NetworkChecks {
                         data.origin(),
                         data.path(),
                         "give either 'data' or 'file', not both",
-                        List.of("to replace the file, use --set " + model + "='{model: matrix, data: " + data.value()
-                                + "}'")));
+                        List.of("to replace the file, use --set "
+                                + Shell.word(model + "={model: matrix, data: " + data.value() + "}"))));
             }
         }
     }

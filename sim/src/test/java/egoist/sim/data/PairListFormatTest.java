@@ -60,7 +60,7 @@ class PairListFormatTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         src,dst,icmp_rtt,tcp_rtt/ a,b,7,8/ b,a,7,8           | set 'value: icmp_rtt' or 'value: tcp_rtt' (for egoist sim data: --set value=icmp_rtt)
-        src,dst,RTT a,RTT b/ a,b,7,8/ b,a,7,8                | --set 'value=RTT a'
+        src,dst,RTT a,RTT b/ a,b,7,8/ b,a,7,8                | --set "value=RTT a"
         src,dst,foo,bar/ a,b,7,8/ b,a,7,8                    | 'value: foo' or 'value: bar'
         src,dst,rtt_run,foo/ a,b,7,8/ b,a,7,8                | 'value: rtt_run' or 'value: foo'
         src,dst,hops/ a,b,7/ b,a,7                           | without a column of delays

@@ -8,6 +8,7 @@ import egoist.config.Nearest;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.NodeFormat;
+import egoist.text.internal.Shell;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -70,11 +71,6 @@ public interface ConfigSource {
 
     /** Returns the option with which a command in this working directory finds a configuration; empty if it needs none. */
     static String configOption(@Nullable Path file) {
-        return file == null || file.normalize().equals(DEFAULT_FILE) ? "" : " -c " + word(file);
-    }
-
-    /** Returns a path as one word for the shell, without the single quotes that surround commands in messages. */
-    static String word(Path path) {
-        return path.toString().replaceAll("[^\\p{L}\\p{N}/._+-]", "\\\\$0");
+        return file == null || file.normalize().equals(DEFAULT_FILE) ? "" : " -c " + Shell.word(file);
     }
 }

@@ -7,6 +7,7 @@ import egoist.config.InvalidConfigException;
 import egoist.config.Source;
 import egoist.config.internal.YamlEditor;
 import egoist.node.config.NodeFormat;
+import egoist.text.internal.Shell;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,8 +130,8 @@ final class ConfigFile {
         } catch (IllegalArgumentException e) {
             throw new UserError(
                     ExitCodes.ERROR,
-                    "cannot change " + path + ": " + e.getMessage() + "; see 'egoist node config check -c " + path
-                            + "'");
+                    "cannot change " + path + ": " + e.getMessage() + "; see 'egoist node config check -c "
+                            + Shell.word(path) + "'");
         }
     }
 }

@@ -2,11 +2,11 @@ package egoist.node.fleet.internal;
 
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeFormat;
-import egoist.node.config.internal.ConfigSource;
 import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.internal.LinkSettings;
 import egoist.node.internal.PolicyEntry;
 import egoist.program.internal.NodePrograms;
+import egoist.text.internal.Shell;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -239,8 +239,7 @@ public final class LinkSetup {
     }
 
     private static String programNote(PolicyEntry policy, NodeConfig config, Path file) {
-        String folder =
-                ConfigSource.word(file.toAbsolutePath().resolveSibling("").normalize());
+        String folder = Shell.word(file.toAbsolutePath().resolveSibling("").normalize());
         return "note: a token carries no code. If you trust the inviter's " + PolicyEntry.yaml(policy.name())
                 + ", copy it to " + folder
                 + (policy.name().matches(".*\\.(java|jar)")

@@ -40,11 +40,6 @@ public final class Terminal extends PrintWriter {
         out.println(fitted(label + text, columns(out), TextWidth.of(label)));
     }
 
-    /** Quotes an argument for a POSIX shell, if necessary. */
-    public static String quoted(String argument) {
-        return argument.matches("[A-Za-z0-9_./:=,%+-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
-    }
-
     /** Wraps each line of a text with a hanging indent, unless the width is {@link #NONE}. */
     public static String fitted(String text, int columns, int indent) {
         if (columns == NONE) {

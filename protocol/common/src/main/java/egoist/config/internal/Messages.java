@@ -1,6 +1,7 @@
 package egoist.config.internal;
 
 import egoist.config.Nearest;
+import egoist.text.internal.Shell;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -10,7 +11,6 @@ public final class Messages {
     private static final int MAX_TEXT = 60;
     private static final int MAX_CANDIDATES = 6;
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
-    private static final Pattern SHELL_SAFE = Pattern.compile("[\\w=+%./:,-]+");
 
     private Messages() {}
 
@@ -41,8 +41,7 @@ public final class Messages {
                 .map(candidate -> "'" + key + ": " + excerpt(candidate) + "'")
                 .collect(Collectors.joining(" or "));
         String argument = key + "=" + excerpt(candidates.get(0));
-        String quoted = SHELL_SAFE.matcher(argument).matches() ? argument : "'" + argument.replace("'", "'\\''") + "'";
-        return "set " + choices + " (for egoist sim data: --set " + quoted + ")";
+        return "set " + choices + " (for egoist sim data: --set " + Shell.word(argument) + ")";
     }
 
     /** Returns a suggestion of the nearest valid name, or an empty string if none is close. */

@@ -3,6 +3,7 @@ package egoist.program.internal;
 import egoist.config.ConfigCodes;
 import egoist.config.InvalidProgramException;
 import egoist.files.internal.AtomicFiles;
+import egoist.text.internal.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -85,7 +86,7 @@ public final class AllowList {
         List<String> outermost = missing.stream()
                 .filter(folder ->
                         missing.stream().noneMatch(other -> !other.equals(folder) && folder.startsWith(other)))
-                .map(Path::toString)
+                .map(Shell::word)
                 .toList();
         return outermost.isEmpty()
                 ? null

@@ -1,4 +1,4 @@
-/** Measures text as a terminal shows it. */
+/** Measures text as a terminal shows it, and quotes it for a shell. */
 @NullMarked
 package egoist.text.internal;
 

@@ -1,5 +1,7 @@
 package egoist.sim.report.html;
 
+import static egoist.text.internal.Shell.POSIX;
+
 import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.report.results.internal.ManifestPaths;
 import java.nio.file.Path;
@@ -64,7 +66,7 @@ final class Origins {
     }
 
     /**
-     * Returns shell commands that repeat the run from the folder where it was started. They contain the scenario's
+     * Returns commands for a POSIX shell that repeat the run from the folder where it was started. They contain the scenario's
      * text. If the scenario refers to files, they write the text next to the original scenario, so that relative paths
      * still resolve.
      */
@@ -82,9 +84,10 @@ final class Origins {
         StringBuilder run = new StringBuilder(EGOIST + " sim run ");
         String file = beside ? besideScenario(manifest, results, name + "-again.yaml") : "/dev/stdin";
         run.append(file);
-        manifest.path("set").forEach(override -> run.append(" --set ").append(quoted(override.asString(""))));
+        manifest.path("set").forEach(override -> run.append(" --set ").append(POSIX.quote(override.asString(""))));
         if (!beside && scenario.lines().noneMatch(line -> line.startsWith("name:"))) {
-            run.append(" --set ").append(quoted("name=" + manifest.path("name").asString("")));
+            run.append(" --set ")
+                    .append(POSIX.quote("name=" + manifest.path("name").asString("")));
         }
         option(run, "--only", manifest.path("only").asString(""));
         option(run, "--shard", manifest.path("shard").asString(""));
@@ -103,7 +106,7 @@ final class Origins {
         Path file = paths.resolve(manifest.path("scenario_file").asString("scenario.yaml"))
                 .resolveSibling(name);
         String path = new ManifestPaths(paths.resolve(manifest.path("directory").asString("."))).record(file);
-        return path.startsWith("~/") ? "~/" + quoted(path.substring(2)) : quoted(path);
+        return path.startsWith("~/") ? "~/" + POSIX.quote(path.substring(2)) : POSIX.quote(path);
     }
 
     /**
@@ -124,11 +127,7 @@ final class Origins {
 
     private static void option(StringBuilder command, String name, String value) {
         if (!value.isEmpty()) {
-            command.append(' ').append(name).append(' ').append(quoted(value));
+            command.append(' ').append(name).append(' ').append(POSIX.quote(value));
         }
-    }
-
-    private static String quoted(String argument) {
-        return argument.matches("[A-Za-z0-9_./:=,%+-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 }

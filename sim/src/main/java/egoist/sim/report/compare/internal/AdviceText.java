@@ -9,6 +9,7 @@ import egoist.sim.report.internal.Paragraphs;
 import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.ResultColumn;
+import egoist.text.internal.Shell;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -130,7 +131,7 @@ public final class AdviceText {
 
     /** Returns the command that deploys the advised policy; empty if the overlay should keep what it runs. */
     public String command() {
-        return change.map(row -> "egoist node deploy --policy " + Terminal.quoted(row.entry()) + " --k "
+        return change.map(row -> "egoist node deploy --policy " + Shell.word(row.entry()) + " --k "
                         + row.treatment().degree())
                 .orElse("");
     }
