@@ -281,6 +281,11 @@
         <artifactId>archunit</artifactId>
         <version>1.5.0</version>
       </dependency>
+      <dependency><!-- a file system with the access lists of Windows, for tests on any system -->
+        <groupId>com.google.jimfs</groupId>
+        <artifactId>jimfs</artifactId>
+        <version>1.3.1</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

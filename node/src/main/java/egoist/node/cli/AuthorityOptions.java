@@ -2,9 +2,11 @@ package egoist.node.cli;
 
 import egoist.cli.UserError;
 import egoist.node.config.NodeConfig;
+import egoist.node.fleet.internal.KeyFiles;
 import egoist.node.fleet.internal.LocalAuthority;
 import egoist.text.internal.Shell;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -28,9 +30,10 @@ final class AuthorityOptions {
     private @Nullable Path passwordFile;
 
     /** Loads the authority for the configuration in a file, which need not exist. */
-    LocalAuthority load(Path file, NodeConfig config) throws IOException {
-        return new LocalAuthority(
-                Objects.requireNonNullElse(directory, file.resolveSibling("ca")), passwordFile, config);
+    LocalAuthority load(Path file, NodeConfig config, PrintWriter err) throws IOException {
+        Path folder = Objects.requireNonNullElse(directory, file.resolveSibling("ca"));
+        new KeyFiles(folder, "ca").warnIfExposed(passwordFile, err);
+        return new LocalAuthority(folder, passwordFile, config);
     }
 
     /** Returns these options for another command line, each after a blank. */

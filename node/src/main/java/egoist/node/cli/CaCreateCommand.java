@@ -90,6 +90,7 @@ public final class CaCreateCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new UserError(ExitCodes.ERROR, FileTrouble.text(e));
         }
+        files.warnIfExposed(passwordFile, spec.commandLine().getErr());
         PrintWriter out = spec.commandLine().getOut();
         out.println("created the authority of overlay " + overlay + ", valid " + days + " days");
         out.println("  keep safe, offline if possible:  " + files.keyStore() + " and its password file");

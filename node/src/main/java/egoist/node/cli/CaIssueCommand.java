@@ -78,6 +78,7 @@ public final class CaIssueCommand implements Callable<Integer> {
         KeyFiles files = new KeyFiles(directory, name);
         files.refuseToOverwrite();
         PrintWriter err = spec.commandLine().getErr();
+        authorityFiles.warnIfExposed(authorityPasswordFile, err);
         Identity identity;
         String overlay;
         Instant expiry;

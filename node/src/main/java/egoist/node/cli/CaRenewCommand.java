@@ -97,6 +97,7 @@ public final class CaRenewCommand implements Callable<Integer> {
                     "--public-key takes the 64 hexadecimal digits that 'egoist node identity show' prints, and cannot be combined with --out");
         }
         KeyFiles authorityFiles = new KeyFiles(authorityDirectory, "ca");
+        authorityFiles.warnIfExposed(authorityPasswordFile, spec.commandLine().getErr());
         try {
             Path passwordFile = authorityPasswordFile == null ? authorityFiles.passwordFile() : authorityPasswordFile;
             CertificateAuthority authority =

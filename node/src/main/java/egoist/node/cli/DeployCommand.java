@@ -119,7 +119,7 @@ final class DeployCommand implements Callable<Integer> {
                     + " deployment. On each member, set policy and k in node.yaml, and run 'egoist node reload'");
         }
         try {
-            return run(authority.load(file, config), choice, limit);
+            return run(authority.load(file, config, spec.commandLine().getErr()), choice, limit);
         } catch (IOException e) {
             throw new UserError(ExitCodes.ERROR, FileTrouble.text(e));
         } finally {

@@ -139,6 +139,7 @@ final class InviteCommand implements Callable<Integer> {
             }
             if (invited != null) {
                 invited.spread(err());
+                new KeyFiles(authorityDirectory(), "ca").warnIfExposed(authorityPasswordFile, err());
             }
             return ExitCodes.OK;
         } catch (IOException e) {

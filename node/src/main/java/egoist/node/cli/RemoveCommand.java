@@ -93,7 +93,7 @@ final class RemoveCommand implements Callable<Integer> {
                     + " member. Replace the overlay key (security.overlay-key-file) on every machine that stays");
         }
         try {
-            return run(authority.load(file, config), limit);
+            return run(authority.load(file, config, spec.commandLine().getErr()), limit);
         } catch (IOException e) {
             throw new UserError(ExitCodes.ERROR, FileTrouble.text(e));
         } finally {

@@ -1,5 +1,6 @@
 package egoist.node.config;
 
+import egoist.files.internal.AccessLists;
 import egoist.node.files.DurableFiles;
 import egoist.node.identity.CertificateFiles;
 import egoist.node.identity.Credentials;
@@ -8,6 +9,7 @@ import egoist.node.identity.Identity;
 import egoist.node.identity.OverlayKeys;
 import egoist.node.transport.internal.socket.ProxyConnector;
 import egoist.protocol.annotation.Internal;
+import egoist.text.internal.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class Secrets {
     /** The file in the data directory that holds the node's private key when no key store is configured. */
     public static final String KEY_FILE = "node.key";
+
+    /** The suffix of the copy of a replaced secret, which could not be restored otherwise. */
+    public static final String BACKUP = ".old";
 
     private Secrets() {}
 
@@ -99,14 +104,17 @@ public final class Secrets {
     }
 
     /**
-     * Returns a warning if all users can read or write a secret file. Returns null otherwise, or if the permissions
-     * are unknown.
+     * Returns a warning if all users, or on Windows a group of them, can read or write a secret file. Returns null otherwise,
+     * or if the permissions are unknown.
      */
     public static @Nullable String exposure(Path file) {
+        if (AccessLists.govern(file)) {
+            return AccessLists.exposure(file).orElse(null);
+        }
         try {
             Set<PosixFilePermission> open = Files.getPosixFilePermissions(file);
             return open.contains(PosixFilePermission.OTHERS_READ) || open.contains(PosixFilePermission.OTHERS_WRITE)
-                    ? file + " is open to every user of this machine: chmod 600 " + file
+                    ? file + " is open to every user of this machine: chmod 600 " + Shell.word(file)
                     : null;
         } catch (IOException | UnsupportedOperationException e) {
             return null;

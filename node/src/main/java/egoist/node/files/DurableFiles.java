@@ -1,5 +1,6 @@
 package egoist.node.files;
 
+import egoist.files.internal.AccessLists;
 import egoist.files.internal.AtomicFiles;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
@@ -33,10 +34,10 @@ public final class DurableFiles {
     public enum Readers {
         /**
          * Only the file's owner may read it. The file's group may read it too if the replaced file was readable by its
-         * group but not by all users.
+         * group but not by all users. For Windows, see {@link AccessLists}.
          */
         OWNER,
-        /** All users may read it, whatever the umask. */
+        /** All users may read it, whatever the umask. On Windows, it is as open as its folder. */
         EVERYONE
     }
 
@@ -59,6 +60,8 @@ public final class DurableFiles {
                 try (FileChannel channel = create(fresh, readers)) {
                     if (hasModes(fresh)) {
                         FileAccess.grant(fresh, target, readers);
+                    } else if (readers == Readers.OWNER) {
+                        AccessLists.restrict(fresh, target);
                     }
                     AtomicFiles.writeAndForce(channel, contents, true);
                 }
@@ -75,6 +78,9 @@ public final class DurableFiles {
     }
 
     private static FileChannel create(Path file, Readers readers) throws IOException {
+        if (readers == Readers.OWNER && AccessLists.govern(file)) {
+            return AccessLists.createUnshared(file);
+        }
         Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         return hasModes(file)
                 ? FileChannel.open(file, options, PosixFilePermissions.asFileAttribute(FileAccess.mode(readers)))

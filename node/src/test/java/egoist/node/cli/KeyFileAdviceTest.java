@@ -8,8 +8,12 @@ import egoist.node.Loopback;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what commands say when key files are replaced or missing. */
@@ -48,6 +52,44 @@ class KeyFileAdviceTest {
         }
         String found = CommandRun.of("doctor", file).out();
         names.forEach(name -> assertTrue(found.contains(name + " is damaged or unreadable"), found));
+    }
+
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void everyExposedSecretIsWarnedOfByTheCommandsThatUseIt() throws IOException {
+        Path folder = Files.createDirectory(directory.resolve("my node"));
+        String file = "--config=" + folder.resolve("node.yaml");
+        String ca = "--ca=" + folder.resolve("ca");
+        CommandRun founded = CommandRun.of(
+                "invite",
+                file,
+                "--name=a",
+                "--for=b",
+                "--no-start",
+                "--listen=127.0.0.1:" + Loopback.freePort(),
+                "--data-dir=" + folder.resolve("data"));
+        assertEquals(0, founded.code(), founded.err());
+        assertFalse(founded.err().contains("chmod"), founded.err());
+        Files.createDirectories(folder.resolve("data"));
+        List<String> advice = new ArrayList<>();
+        for (String name : List.of(
+                "ca/ca.p12", "ca/ca.password", "a.p12", "a.password", "a.p12.old", "data/api.token", "data/node.key")) {
+            Path secret = folder.resolve(name);
+            if (Files.notExists(secret)) {
+                Files.writeString(secret, "secret");
+            }
+            Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-r--r--"));
+            advice.add("chmod 600 \"" + secret + "\"");
+        }
+        CommandRun check = CommandRun.of("config", "check", file);
+        advice.forEach(line -> assertTrue((check.out() + check.err()).contains(line), check.toString()));
+        for (CommandRun run : List.of(
+                CommandRun.of("ca", "issue", ca, "--name=c", "--out=" + folder.resolve("c")),
+                CommandRun.of("ca", "renew", ca, "--name=c", "--out=" + folder.resolve("c")),
+                CommandRun.of("invite", file, "--for=d"),
+                CommandRun.of("remove", file, "nobody"))) {
+            advice.subList(0, 2).forEach(line -> assertTrue(run.err().contains(line), run.toString()));
+        }
     }
 
     @Test

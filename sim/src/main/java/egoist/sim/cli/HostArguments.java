@@ -4,6 +4,7 @@ import egoist.cli.UserError;
 import egoist.cli.internal.Terminal;
 import egoist.config.Checked;
 import egoist.config.Source;
+import egoist.files.internal.AccessLists;
 import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Durations;
 import egoist.sim.realtime.internal.Host;
@@ -87,6 +88,9 @@ final class HostArguments {
                     "warning: other users may read the key, and join the run with it; run: chmod 600 "
                             + Shell.word(keyFile));
         }
+        if (keyFile != null) {
+            AccessLists.exposure(keyFile).ifPresent(warning -> err.println("warning: " + warning));
+        }
         err.flush();
     }
 
@@ -97,7 +101,7 @@ final class HostArguments {
                     && (permissions.contains(PosixFilePermission.GROUP_READ)
                             || permissions.contains(PosixFilePermission.OTHERS_READ));
         } catch (IOException | UnsupportedOperationException e) {
-            // Reading the key reports a missing file, and Windows has no such permissions.
+            // Reading the key reports a missing file, and Windows has access lists instead.
             return false;
         }
     }

@@ -21,12 +21,19 @@ public final class SecurityNotes {
             notes.add(choice());
         }
         MqttSettings mqtt = config.mqtt();
+        Path trustStore = security.authority();
         Stream.of(
                         security.keyStore(),
                         security.passwordFile(),
                         security.overlayKeys(),
+                        trustStore == null ? null : trustStore.resolveSibling("ca/ca.p12"),
+                        trustStore == null ? null : trustStore.resolveSibling("ca/ca.password"),
+                        config.dataDirectory().resolve(Secrets.KEY_FILE),
+                        config.api().tokenFile(),
                         mqtt == null ? null : mqtt.tokenFile())
                 .flatMap(Stream::ofNullable)
+                .flatMap(file -> Stream.of(file, file.resolveSibling(file.getFileName() + Secrets.BACKUP)))
+                .distinct()
                 .map(Secrets::exposure)
                 .flatMap(Stream::ofNullable)
                 .forEach(notes::add);

@@ -1,6 +1,7 @@
 package egoist.node.files.internal;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import egoist.files.internal.AccessLists;
 import egoist.node.FileTrouble;
 import egoist.node.files.DurableFiles;
 import java.io.IOException;
@@ -9,12 +10,14 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.AclEntry;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +54,11 @@ public final class FileChanges implements AutoCloseable {
                 FileTime modified = Files.getLastModifiedTime(file);
                 PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
                 PosixFileAttributes attributes = view == null ? null : view.readAttributes();
-                steps.push(() -> restore(file, contents, modified, attributes));
+                List<AclEntry> accessList = AccessLists.read(file);
+                steps.push(() -> {
+                    restore(file, contents, modified, attributes);
+                    AccessLists.write(file, accessList);
+                });
             } else {
                 watchMissing(file.toAbsolutePath());
             }

@@ -5,11 +5,13 @@ import egoist.cli.UserError;
 import egoist.node.config.Secrets;
 import egoist.node.identity.PrivateFiles;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The paths of a key store, its password file and its certificate in one directory. */
@@ -53,6 +55,14 @@ public final class KeyFiles {
      */
     public char[] password(@Nullable Path given) throws IOException {
         return given != null ? Secrets.password(given) : writeNewPassword(passwordFile());
+    }
+
+    /** Warns if other users can read the key store or its password, which is beside it unless a file is given. */
+    public void warnIfExposed(@Nullable Path password, PrintWriter err) {
+        Stream.of(keyStore(), password == null ? passwordFile() : password)
+                .map(Secrets::exposure)
+                .flatMap(Stream::ofNullable)
+                .forEach(warning -> err.println("warning: " + warning));
     }
 
     /** Generates a password, writes it to a file, and returns it. */

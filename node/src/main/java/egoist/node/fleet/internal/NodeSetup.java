@@ -19,7 +19,6 @@ import egoist.node.doctor.internal.StreamNotes;
 import egoist.node.files.internal.FileChanges;
 import egoist.node.files.internal.SetupLock;
 import egoist.node.identity.CertificateAuthority;
-import egoist.node.identity.PrivateFiles;
 import egoist.node.identity.internal.AuthorityFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -261,7 +260,7 @@ public final class NodeSetup implements AutoCloseable {
      * @throws UserError if a check fails
      */
     public NodeConfig write() throws IOException {
-        SetupFiles.Contents contents = path -> PrivateFiles.write(path, text.bytes());
+        SetupFiles.Contents contents = path -> SetupFiles.rewrite(path, text.bytes());
         if (existed) {
             files.replace(file, contents);
             files.adopt(file);

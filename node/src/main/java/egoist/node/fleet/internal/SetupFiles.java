@@ -2,6 +2,8 @@ package egoist.node.fleet.internal;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.files.internal.AccessLists;
+import egoist.node.config.Secrets;
 import egoist.node.files.internal.FileChanges;
 import egoist.node.identity.PrivateFiles;
 import java.io.IOException;
@@ -9,6 +11,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.AclEntry;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -24,9 +27,6 @@ import java.util.Set;
 
 /** The files that {@code invite} or {@code join} creates or replaces. All changes can be undone. Thread-safe. */
 public final class SetupFiles {
-    /** The suffix of the copy of a replaced secret, which could not be restored otherwise. */
-    private static final String BACKUP = ".old";
-
     private final FileChanges changes;
 
     /** The written files, each with whether it is new. */
@@ -60,7 +60,7 @@ public final class SetupFiles {
         restrict(path); // certificates are written readable by all
     }
 
-    /** Replaces a file's contents, but not its owner and permissions. Creates the file if it is missing. */
+    /** Replaces a file's contents, but not its owner and POSIX mode. Creates the file if it is missing. */
     synchronized void replace(Path path, Contents contents) throws IOException {
         if (Files.notExists(path)) {
             create(path, contents);
@@ -75,16 +75,18 @@ public final class SetupFiles {
     synchronized void replaceSecret(Path path, Contents contents) throws IOException {
         if (Files.exists(path)) {
             byte[] old = Files.readAllBytes(path);
-            Path backup = path.resolveSibling(path.getFileName() + BACKUP);
+            Path backup = path.resolveSibling(path.getFileName() + Secrets.BACKUP);
             replace(backup, file -> PrivateFiles.write(file, old));
             backups.add(backup);
         }
         replace(path, contents);
     }
 
-    /** Replaces a file's contents atomically, but not its owner and permissions. */
+    /** Replaces the contents of a file without secrets atomically, but not its owner, mode or access list. */
     static void rewrite(Path path, byte[] contents) throws IOException {
+        List<AclEntry> accessList = AccessLists.read(path);
         keepingPermissions(path, file -> PrivateFiles.write(file, contents));
+        AccessLists.write(path, accessList);
     }
 
     private static void keepingPermissions(Path path, Contents contents) throws IOException {
@@ -140,6 +142,7 @@ public final class SetupFiles {
         if (isPosix(path)) {
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
         }
+        AccessLists.restrict(path, path);
     }
 
     private static boolean isPosix(Path path) {

@@ -1,5 +1,6 @@
 package egoist.node.log.internal;
 
+import egoist.files.internal.AccessLists;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -53,6 +54,7 @@ public final class NodeLog {
             if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
             }
+            AccessLists.restrict(file, file);
         }
     }
 
