@@ -31,6 +31,7 @@ import egoist.sim.run.internal.DefaultQuestion;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.Sweep;
+import egoist.sim.scenario.Unused;
 import egoist.sim.scenario.internal.RecordingPolicies;
 import egoist.sim.scenario.internal.ScenarioChurn;
 import egoist.sim.store.CellKeys;
@@ -106,6 +107,7 @@ public final class Manifest {
             }
         });
         limits.addAll(sweep.notes());
+        limits.addAll(Unused.stored(sweep, spec.selected(sweep)));
         sweep.scenarios()
                 .values()
                 .forEach(scenario -> PolicyNotes.relayLimits(scenario).forEach(this::limit));

@@ -2,6 +2,8 @@ package egoist.sim.scenario;
 
 import egoist.config.Setting;
 import egoist.protocol.annotation.Internal;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -10,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +23,7 @@ import java.util.stream.Stream;
 @Internal
 public final class Unused {
     /**
-     * The default values that the command {@code init} writes into every new scenario. The user did not choose these
+     * The default values that the command {@code init --all} writes into a new scenario. The user did not choose these
      * values, so they are not reported as having no effect.
      */
     private static final Map<String, String> TEMPLATE = Map.ofEntries(
@@ -38,6 +41,8 @@ public final class Unused {
             Map.entry("network.load.model", "synthetic"),
             Map.entry("network.bandwidth.model", "synthetic"),
             Map.entry("network.loss", "0.0"));
+
+    private static final String NO_ADVICE = "; the simulation ran as if that were not set";
 
     private record Sentence(String subject, String advice) {}
 
@@ -58,7 +63,42 @@ public final class Unused {
         return notes(sweep.base(), sweep.scenarios().values());
     }
 
+    /**
+     * Returns the notes that are stored with the results of some points of a sweep. They do not say where a setting was given,
+     * because results must not depend on the path of the scenario.
+     */
+    public static List<Note> stored(Sweep sweep, Collection<Scenario> points) {
+        return Stream.of(
+                        leftOut(sweep.base(), points), ignored(points, Setting::path, NO_ADVICE), sweep.questionNotes())
+                .flatMap(List::stream)
+                .map(NoteKind.NO_EFFECT::note)
+                .toList();
+    }
+
     private static List<String> notes(Scenario base, Collection<Scenario> points) {
+        List<String> notes = new ArrayList<>(leftOut(base, points));
+        points.stream().flatMap(MessageDefaults::notes).distinct().forEach(notes::add);
+        notes.addAll(ignored(
+                points, setting -> setting.path() + " (" + setting.origin().text() + ")", ""));
+        return notes;
+    }
+
+    /** Returns the notes on values of k and on rows that the scenario asks for, but does not get. */
+    private static List<String> leftOut(Scenario base, Collection<Scenario> points) {
+        return Stream.concat(
+                        droppedDegrees(base).stream(),
+                        points.stream().flatMap(point -> TodaysLinks.notes(point).stream()))
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Returns a sentence for each reason why settings are ignored.
+     *
+     * @param name names a setting
+     * @param otherwise ends a sentence whose reason has no advice
+     */
+    private static List<String> ignored(Collection<Scenario> points, Function<Setting, String> name, String otherwise) {
         List<Finding> findings = new ArrayList<>();
         Set<String> used = new HashSet<>();
         for (Scenario point : points) {
@@ -80,16 +120,12 @@ public final class Unused {
             Setting setting = finding.setting;
             if (!finding.whole || !used.contains(setting.path())) {
                 keys.computeIfAbsent(finding.sentence, sentence -> new LinkedHashSet<>())
-                        .add(setting.path() + " (" + setting.origin().text() + ")");
+                        .add(name.apply(setting));
             }
         }
-        List<String> notes = new ArrayList<>(droppedDegrees(base));
-        points.stream()
-                .flatMap(point -> Stream.concat(TodaysLinks.notes(point).stream(), MessageDefaults.notes(point)))
-                .distinct()
-                .forEach(notes::add);
+        List<String> notes = new ArrayList<>();
         keys.forEach((sentence, paths) -> notes.add(sentence.subject + " does not use " + String.join(", ", paths)
-                + (sentence.advice.isEmpty() ? "" : "; " + sentence.advice)));
+                + (sentence.advice.isEmpty() ? otherwise : "; " + sentence.advice)));
         return notes;
     }
 

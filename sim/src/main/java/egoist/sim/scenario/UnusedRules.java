@@ -325,7 +325,7 @@ final class UnusedRules {
                         "preferences",
                         "it gives all targets the same weight"));
         if (!scenario.simulated() && scenario.game().newcomers() > 0) {
-            partly("the study of newcomers", "preferences|misbehaviour", "");
+            partly("the study of newcomers", "preferences|misbehaviour", "only the game among the earlier peers does");
         }
     }
 

@@ -15,6 +15,7 @@ import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Replication;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class EverySettingTest {
     @TempDir
     private static Path folder;
 
-    private static final List<Hint> HINTS = new ArrayList<>();
+    private static final List<Hint> HINTS = readHints();
     private static final ScenarioReader READER = new ScenarioReader();
 
     private final Map<List<String>, Optional<Sweep>> scenarios = new HashMap<>();
@@ -79,19 +80,27 @@ class EverySettingTest {
     /** A line of {@code every-setting.txt}. */
     private record Hint(String keys, List<String> values, List<String> context, boolean needed) {}
 
-    @BeforeAll
-    static void writeFiles() throws IOException {
+    private static List<Hint> readHints() {
         try (InputStream in = EverySettingTest.class.getResourceAsStream("/every-setting.txt")) {
-            new String(in.readAllBytes(), StandardCharsets.UTF_8)
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
                     .map(line -> line.split(" :: ", -1))
-                    .forEach(parts -> HINTS.add(new Hint(
-                            parts[0].strip(),
-                            list(parts[1]),
-                            list(parts.length > 2 ? parts[2] : ""),
-                            parts.length > 3)));
+                    .map(parts -> new Hint(
+                            parts[0].strip(), list(parts[1]), list(parts.length > 2 ? parts[2] : ""), parts.length > 3))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
+    }
+
+    @BeforeAll
+    static void writeFiles() throws IOException {
+        writeFilesTo(folder);
+    }
+
+    /** Writes the data files that the values of {@code every-setting.txt} name. */
+    static void writeFilesTo(Path folder) throws IOException {
         for (int file = 1; file <= 3; file++) {
             Files.writeString(folder.resolve("table" + file + ".csv"), table(file, 10, ""));
         }
@@ -188,7 +197,7 @@ class EverySettingTest {
      * Returns the values to try for a key instead of its default: those of the first matching line of
      * {@code every-setting.txt} that lists values, or else values near the default.
      */
-    private static List<String> values(Leaf leaf) {
+    static List<String> values(Leaf leaf) {
         Parameter parameter = leaf.parameter;
         String usual = String.valueOf(parameter.defaultValue());
         Optional<List<String>> hinted = hints(leaf).stream()
@@ -221,7 +230,14 @@ class EverySettingTest {
                 .filter(value -> value != usual);
     }
 
-    private static List<String> with(List<String> overrides, List<String> more) {
+    /** Returns the overrides that a key needs to have an effect. */
+    static List<String> context(Leaf leaf) {
+        return with(
+                leaf.selection,
+                hints(leaf).stream().flatMap(hint -> hint.context.stream()).toList());
+    }
+
+    static List<String> with(List<String> overrides, List<String> more) {
         return Stream.concat(overrides.stream(), more.stream()).toList();
     }
 
@@ -314,9 +330,7 @@ class EverySettingTest {
             if (mode == Mode.UNREPAIRED && !leaf.id.matches("messages.*|duration|warmup|groups.g.*(mbps|messages)")) {
                 continue;
             }
-            List<String> context = with(
-                    leaf.selection,
-                    hints(leaf).stream().flatMap(hint -> hint.context.stream()).toList());
+            List<String> context = context(leaf);
             Optional<String> fault = fault(mode, leaf, context);
             // A run may reject the changed key only in a mode that does not support the key, or does not support the
             // settings that the key requires.

@@ -12,6 +12,8 @@ public enum NoteKind {
     // The run and the question
     MISSING_RESULTS,
     IGNORED_QUESTION,
+    /** A setting has no effect. This comes early, so that other notes do not displace it from a short answer. */
+    NO_EFFECT,
     DIFFERENT_RUNS,
     LATE_JOINS,
     /** No node of a data file is both a sender and a receiver. */
@@ -65,7 +67,6 @@ public enum NoteKind {
     POLICY_INPUT,
 
     // The scenario and the measurements
-    NO_EFFECT,
     UNSEEN_FAULT,
     /** A timeout, or the wait before the first links, ends before some answers can arrive. */
     SHORT_TIMEOUT,
