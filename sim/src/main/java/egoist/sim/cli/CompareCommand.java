@@ -10,6 +10,7 @@ import egoist.sim.report.compare.internal.AdviceText;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.Beside;
+import egoist.sim.report.compare.internal.BriefNotes;
 import egoist.sim.report.compare.internal.Difference;
 import egoist.sim.report.compare.internal.NoVerdict;
 import egoist.sim.report.results.InvalidResultsException;
@@ -356,7 +357,8 @@ final class CompareCommand implements Callable<Integer> {
         if (format == ResultTable.Format.JSON) {
             out.print(ComparisonTable.json(answer, Map.of(AdviceText.FIELD, advice.json())));
         } else if (format == ResultTable.Format.TABLE && !details && columns != Terminal.NONE) {
-            out.print(advice.table(columns) + advice.closing(columns));
+            out.print(
+                    advice.table(columns) + BriefNotes.ofNoEffect(answer.limits(), columns) + advice.closing(columns));
         } else {
             print(answer, false);
             if (format != ResultTable.Format.CSV) {

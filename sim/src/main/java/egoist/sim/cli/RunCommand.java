@@ -413,6 +413,7 @@ final class RunCommand implements Callable<Integer> {
             List<Summary.Row> rows = run.rows();
             folder.finish(run.reference(), rows, watch.seconds(), interrupted);
             // The summary of the run comes first, so that a terminal ends with the answer.
+            messages.speed(job.sweep, run, details.isBrief());
             messages.close(job.sweep, folder, run, watch.seconds(), failFast, interrupted);
             String verdict = details.print(
                     folder, run.reference(), job.asked.policyNotes(job.sweep), output.format(), out, messages);

@@ -221,14 +221,18 @@ final class RunMessages {
         }
     }
 
+    /** Prints the simulator's speed, if the user has asked for details or has run the benchmark of that speed. */
+    void speed(Sweep sweep, SweepRun run, boolean brief) {
+        if ((!brief || sweep.base().floods()) && !run.speed().text().isEmpty()) {
+            info(run.speed().text());
+        }
+    }
+
     /** Prints the closing summary of a run. */
     void close(Sweep sweep, RunFolder folder, SweepRun run, double seconds, boolean failFast, boolean interrupted) {
         if (terse && run.complete()) {
             info("report: " + folder.directory().resolve(HtmlReport.FILE));
             return;
-        }
-        if (!run.speed().text().isEmpty()) {
-            info(run.speed().text());
         }
         int failed = folder.failures().size();
         int total = run.cells().size();

@@ -67,7 +67,7 @@ public final class ResultTable {
             case TABLE -> {
                 Stream<String> unequal =
                         ResultNotes.unequalTerms(rows, policy -> false).stream().map(Note::text);
-                yield detailed(rows, Stream.concat(unequal, notes.stream()).toList(), answered, columns);
+                yield detailed(rows, Stream.concat(unequal, notes.stream()).toList(), answered, "", columns);
             }
             case CSV -> ResultFiles.summary(axes(rows), rows);
             case JSON -> json(rows, notes.isEmpty() ? Map.of() : Map.of("notes", notes));
@@ -77,16 +77,16 @@ public final class ResultTable {
 
     /** Formats the rows with their legend, beside an answer whose notes say whether the policies have equal links. */
     public static String detailed(
-            List<Summary.Row> rows, List<String> notes, List<Answer.Setting> answered, int columns) {
+            List<Summary.Row> rows, List<String> notes, List<Answer.Setting> answered, String mode, int columns) {
         List<String> all = Stream.concat(ResultNotes.of(rows).stream(), notes.stream())
                 .distinct()
                 .toList();
-        return TerminalTable.of(rows, all, answered, columns);
+        return TerminalTable.of(rows, all, answered, mode, columns);
     }
 
     /** Formats the rows for a pipe, without notes. */
-    public static String bare(List<Summary.Row> rows, List<Answer.Setting> answered) {
-        return TerminalTable.of(rows, answered).text(Terminal.NONE);
+    public static String bare(List<Summary.Row> rows, List<Answer.Setting> answered, String mode) {
+        return TerminalTable.of(rows, answered, mode).text(Terminal.NONE);
     }
 
     static List<String> axes(List<Summary.Row> rows) {

@@ -33,7 +33,11 @@ final class TerminalTable {
     /** The lines of the legend for terms that do not explain themselves. */
     private final List<String> terms = new ArrayList<>();
 
-    private TerminalTable(List<Summary.Row> rows, List<Answer.Setting> answered) {
+    /** As in {@link Answer#mode}. */
+    private final String mode;
+
+    private TerminalTable(List<Summary.Row> rows, List<Answer.Setting> answered, String mode) {
+        this.mode = mode;
         this.rows = rows;
         this.table = new Table<>(rows);
         this.onPaths = Answer.ranksPaths(answered);
@@ -41,16 +45,17 @@ final class TerminalTable {
     }
 
     /** Returns the table, its legend and the notes, ending in a newline. */
-    static String of(List<Summary.Row> rows, List<String> notes, List<Answer.Setting> answered, int columns) {
-        TerminalTable table = of(rows, answered);
+    static String of(
+            List<Summary.Row> rows, List<String> notes, List<Answer.Setting> answered, String mode, int columns) {
+        TerminalTable table = of(rows, answered, mode);
         return Paragraphs.fitted(List.of(table.caption()), columns)
                 + table.table.terminal(columns)
                 + Paragraphs.fitted(table.legend, columns)
                 + (notes.isEmpty() ? "" : "\n" + Paragraphs.fitted(notes, columns));
     }
 
-    static TerminalTable of(List<Summary.Row> rows, List<Answer.Setting> answered) {
-        TerminalTable table = new TerminalTable(rows, answered);
+    static TerminalTable of(List<Summary.Row> rows, List<Answer.Setting> answered, String mode) {
+        TerminalTable table = new TerminalTable(rows, answered, mode);
 
         table.addSettings();
         table.addCosts();
@@ -149,7 +154,9 @@ final class TerminalTable {
     }
 
     private String caption() {
-
+        if (!mode.isEmpty()) {
+            caption.add(mode);
+        }
         long wide = rows.stream()
                 .filter(row -> Treatment.widerIsBetter(row.metric()))
                 .count();

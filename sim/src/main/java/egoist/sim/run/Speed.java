@@ -57,8 +57,8 @@ public final class Speed {
         }
         return String.format(
                 Locale.ROOT,
-                "%d messages delivered in %.1f CPU s of simulating threads, %.1f s of wall time: %s and %s"
-                        + " messages/s",
+                "%d messages delivered in %.1f CPU s and %.1f s of wall time, both summed over the threads: %s"
+                        + " and %s messages/s",
                 messages,
                 cpuSeconds,
                 wallSeconds,

@@ -81,6 +81,15 @@ class WhatIfCommandTest {
     }
 
     @Test
+    void theShortAnswerKeepsTheNoteOnAnIgnoredSetting() {
+        String note = "note: mode game does not use network.loss";
+        Run run = whatIf(measured.toString(), "-q", "--set=network.loss=0.1");
+        Run again = Run.inTerminal(80, "compare", home.resolve("out").toString());
+
+        assertTrue(run.out().contains(note) && again.out().contains(note), run.out() + again.out());
+    }
+
+    @Test
     void theAnswerOnAFileOrARecordingFitsAScreen() {
         String answer = whatIf(measured.resolve("delays.csv").toString(), "-q", "-j", "1")
                 .expect(ExitCodes.OK)

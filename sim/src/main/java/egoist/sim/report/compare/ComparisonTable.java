@@ -61,7 +61,7 @@ public final class ComparisonTable {
     /** Formats a comparison, using the given names for A and B in terminal and Markdown tables. */
     public static String of(Comparison comparison, Names names, Format format) {
         return switch (format) {
-            case TABLE, MARKDOWN -> text(comparison, names, format, Map.of(), Terminal.NONE);
+            case TABLE, MARKDOWN -> text(comparison, "", names, format, Map.of(), Terminal.NONE);
             case CSV -> csv(comparison).csv();
             case JSON -> json(comparison, comparison.regressed(), Map.of(), Map.of());
         };
@@ -102,14 +102,14 @@ public final class ComparisonTable {
         addDelivered(csv, sides);
         return switch (format) {
             case TABLE ->
-                text(tests, names, format, sides, columns)
+                text(tests, answer.mode(), names, format, sides, columns)
                         + Paragraphs.fitted(
                                 details ? new FaultLines(answer).all() : new FaultLines(answer).brief(), columns)
                         + (details
                                 ? whole.notes(true, columns)
                                 : BriefNotes.of(new AnswerNotes(answer).brief(), columns));
             case MARKDOWN ->
-                text(tests, names, format, sides, columns)
+                text(tests, answer.mode(), names, format, sides, columns)
                         + AnswerTable.belowMarkdown(new AnswerNotes(answer).texts(details));
             case CSV -> csv.csv();
             case JSON -> json(answer, Map.of());
@@ -126,10 +126,16 @@ public final class ComparisonTable {
     /**
      * If all rows have the same unit, the headings show it; otherwise each row shows its own.
      *
+     * @param mode as in {@link Answer#mode}
      * @param sides empty if only the numbers of the rows are known
      */
     private static String text(
-            Comparison comparison, Names names, Format format, Map<Treatment, Answer.Sides> sides, int columns) {
+            Comparison comparison,
+            String mode,
+            Names names,
+            Format format,
+            Map<Treatment, Answer.Sides> sides,
+            int columns) {
         List<String> units = comparison.rows().stream()
                 .map(row -> unit(comparison, row.treatment()))
                 .distinct()
@@ -160,7 +166,7 @@ public final class ComparisonTable {
                     row -> Numbers.fixed(delivered(sides, row, Answer.Sides::b), 2) + " against "
                             + Numbers.fixed(delivered(sides, row, Answer.Sides::a), 2));
         }
-        String footer = footer(comparison, names);
+        String footer = footer(comparison, mode, names);
         return format == Format.MARKDOWN
                 ? table.markdown() + "\n" + footer
                 : table.terminal(columns) + Terminal.fitted(footer, columns, 2);
@@ -268,11 +274,11 @@ public final class ComparisonTable {
         return new NumberStyle(size > 0 && size < 1 ? 5 : 2);
     }
 
-    private static String footer(Comparison comparison, Names names) {
+    private static String footer(Comparison comparison, String mode, Names names) {
         boolean paired = comparison.rows().stream().allMatch(Comparison.Row::paired);
-        StringBuilder text = new StringBuilder(
-                comparison.quantity() + (paired ? ", paired seed by seed; p: paired t-test, adjusted" : "; p: adjusted")
-                        + " for the number of rows (Holm)\n");
+        StringBuilder text = new StringBuilder(comparison.quantity() + (mode.isEmpty() ? "" : " in " + mode)
+                + (paired ? ", paired seed by seed; p: paired t-test, adjusted" : "; p: adjusted")
+                + " for the number of rows (Holm)\n");
         if (names.recording) {
             text.append("a recording is one observation: p tests whether it could be another seed of the simulation\n");
         } else if (!paired) {

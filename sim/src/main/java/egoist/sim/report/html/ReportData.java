@@ -133,6 +133,9 @@ final class ReportData {
         JsonNode manifest = folder.manifest();
         Map<String, Object> meta = new LinkedHashMap<>();
         meta.put("name", folder.name());
+        List<String> modes = FolderModes.swept(folder);
+        meta.put(
+                "mode", FolderModes.described(modes.isEmpty() ? FolderModes.single(folder) : String.join(", ", modes)));
         meta.put("description", manifest.path("description").asString("").strip());
         meta.put(
                 "version",

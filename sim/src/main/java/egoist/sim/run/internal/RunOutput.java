@@ -18,6 +18,7 @@ import egoist.sim.report.internal.ModeTables;
 import egoist.sim.report.internal.Paragraphs;
 import egoist.sim.report.internal.ResultNotes;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.Outcomes;
@@ -45,6 +46,7 @@ public final class RunOutput {
     private final Optional<AdviceText> advice;
     private final Optional<String> noVerdict;
     private final List<Answer.Setting> ranked;
+    private final String mode;
     private final boolean asked;
     private final List<Note> limits;
     private final boolean details;
@@ -61,6 +63,7 @@ public final class RunOutput {
         this.advice = AdviceText.of(folder);
         this.noVerdict = NoVerdict.of(folder);
         this.ranked = answer.map(Answer::rankingOfCosts).orElse(List.of());
+        this.mode = FolderModes.described(new ResultFolder(run.directory()));
         this.asked = answer.filter(each -> !each.isDefault()).isPresent();
         this.limits = limits;
         this.details = details;
@@ -88,8 +91,11 @@ public final class RunOutput {
     /** @param terse whether a pipe gets the short answer about a real overlay too */
     public String table(List<String> policyNotes, boolean terse) {
         if (advice.isPresent() && !details) {
-            return (terse || columns != Terminal.NONE ? advice.get().table(columns) : ResultTable.bare(rows, ranked))
-                    + furtherTables();
+            return (terse || columns != Terminal.NONE
+                            ? advice.get().table(columns)
+                            : ResultTable.bare(rows, ranked, mode))
+                    + furtherTables()
+                    + BriefNotes.ofNoEffect(limits, columns);
         }
         String closing = table.map(each -> each.closing(columns)).orElseGet(() -> BriefNotes.of(limits, columns));
         if (rows.isEmpty()) {
@@ -99,7 +105,7 @@ public final class RunOutput {
             return detailed(policyNotes);
         }
         if (!asked && columns == Terminal.NONE) {
-            return ResultTable.bare(rows, ranked) + furtherTables() + closing;
+            return ResultTable.bare(rows, ranked, mode) + furtherTables() + closing;
         }
         String figure = answer.orElseThrow().question().by();
         return table.orElseThrow().brief(false, columns)
@@ -116,7 +122,7 @@ public final class RunOutput {
         if (!asked) {
             notes.addAll(0, answerNotes().stream().map(note -> "note: " + note).toList());
         }
-        String costs = ResultTable.detailed(rows, notes, ranked, columns) + furtherTables();
+        String costs = ResultTable.detailed(rows, notes, ranked, mode, columns) + furtherTables();
         return asked
                 ? table.orElseThrow().print(false, true, true, columns) + "\n" + costs
                 : costs

@@ -156,6 +156,7 @@ function showChoices() {
 function showFrame() {
   const meta = data.meta;
   byId('name').textContent = meta.name;
+  byId('mode').textContent = meta.mode;
   byId('description').textContent = meta.description;
   byId('provenance').textContent = ['Egoist ' + meta.version, meta.commit && 'commit ' + meta.commit, meta.seed && 'seed ' + meta.seed, meta.churn,
     data.runs + (data.runs === 1 ? ' cell' : ' cells')].filter(Boolean).join(' · ');

@@ -363,7 +363,7 @@ class ReportInBrowserTest {
         Answer answer = Answer.of(results, Question.DEFAULT.with("among", "k"), 0.05, 0);
         load(HtmlReport.write(results.directory(), Optional.of(answer)).toUri().toString(), "dark", 390);
 
-        assertEquals(List.of("Cost, by k", true, true, 390L), run("""
+        assertEquals(List.of("Cost, by k, in mode game", true, true, 390L), run("""
             const figure = document.querySelector('figure'), [best, next] = figure.querySelectorAll('.bar');
             return [document.querySelector('h2').textContent, figure.getBoundingClientRect().bottom < innerHeight,
               best.offsetWidth < next.offsetWidth, document.documentElement.scrollWidth];

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Neutral and effective settings on real nodes. Their timing varies, so the policy has a fixed pattern of links. */
 @Tag("live")
@@ -46,6 +48,31 @@ class LiveSettingsTest {
                 .filter(row -> row.text("measure").startsWith("app/")
                         && !row.text("at").contains("others"))
                 .collect(Collectors.toMap(row -> row.text("measure") + row.text("at"), row -> row.text("value")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"full, mode live", "partial, mode live with partial views"})
+    @Timeout(600)
+    void resultsNameTheModeAndItsIgnoredSettings(String view, String subject) throws IOException {
+        Study study = Study.in(folder, """
+        mode: live
+        peers: 4
+        k: 2
+        seeds: 1
+        policies: [k-random]
+        protocol: {view: %s, epoch: 2s}
+        warmup: 4s
+        sample: 2s
+        duration: 6s
+        game: {epochs: 7}
+        """.formatted(view));
+        for (String output : List.of(
+                study.run(0, "--quiet"),
+                Study.egoist(0, "compare", study.results().toString()),
+                Files.readString(study.results().resolve("report.html")))) {
+            assertTrue(output.contains(subject + " does not use game.epochs"));
+            assertTrue(output.contains(", in mode live") || output.contains("1 seed, mode live"));
+        }
     }
 
     @Test

@@ -128,7 +128,8 @@ class TwoHostsTest {
                 simulation.results().toString(),
                 "--by=directed-links",
                 "--tolerance=1000%");
-        assertTrue(compared.contains("directed-links, paired seed by seed"), compared);
+        assertTrue(
+                compared.contains("directed-links in mode live and in mode protocol, paired seed by seed"), compared);
         study.verify(0);
         Study.awaitNoThreads();
     }

@@ -4,6 +4,7 @@ import egoist.sim.report.Interval;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.report.results.internal.Trend;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param common the values that all settings share
  * @param limits what limits the answer, apart from what its entries show
  * @param isDefault whether neither the scenario nor an option has stated the question
+ * @param mode how the results were obtained, such as {@code mode game}; empty if each row has its own mode
  */
 public record Answer(
         Question question,
@@ -47,7 +48,8 @@ public record Answer(
         double level,
         double tolerance,
         List<Note> limits,
-        boolean isDefault) {
+        boolean isDefault,
+        String mode) {
     /**
      * The treatments that differ only along the compared axis.
      *
@@ -189,6 +191,7 @@ public record Answer(
         ObservationTable observations = ObservationTable.of(folder, true);
         List<Candidate> candidates = selected(observations, question);
         return of(candidates, question, pairedJudge(observations, question, level, tolerance), true, differences)
+                .in(FolderModes.described(folder))
                 .noting(ShownLimits.of(folder, observations, candidates, question.among()));
     }
 
@@ -238,6 +241,7 @@ public record Answer(
                         judge,
                         worldsA.sameSeed(worldsB),
                         true)
+                .in(ModeChoice.described(a, b))
                 .noting(limits);
     }
 
@@ -324,7 +328,7 @@ public record Answer(
         Set<Note> limits = new LinkedHashSet<>();
         axis.settings(all.keySet())
                 .forEach((at, treatments) -> bySetting.put(
-                        at, aligned(treatments.stream().map(all::get).toList(), judge, limits)));
+                        at, Candidates.aligned(treatments.stream().map(all::get).toList(), judge, limits)));
         List<Judge.Pair> references = Changes.pairs(all.keySet(), bySetting.values(), question);
         Ranking ranking = Ranking.of(bySetting.values(), axis, judge, references, differences);
         Changes changes = Changes.of(references, bySetting.values(), question, judge, ranking, sameSeed);
@@ -366,30 +370,7 @@ public record Answer(
         Map<String, String> common = new LinkedHashMap<>(settings.get(0).at);
         settings.forEach(setting -> common.entrySet().retainAll(setting.at.entrySet()));
         return new Answer(
-                question, settings, common, changes, judge.level(), judge.tolerance(), List.copyOf(limits), false);
-    }
-
-    /**
-     * Gives the candidates of a setting the same seeds, so that their means and their paired tests agree. A seed that a run should
-     * have had counts as missing. One that only the longer of two runs was meant to have is left out, with a note.
-     */
-    private static List<Candidate> aligned(List<Candidate> setting, Judge judge, Set<Note> notes) {
-        Set<Integer> seeds = new TreeSet<>();
-        setting.forEach(each -> seeds.addAll(each.values().bySeed().keySet()));
-        List<Candidate> required =
-                setting.stream().map(each -> each.among(seeds)).toList();
-        List<Integer> shared = seeds.stream()
-                .filter(seed -> required.stream()
-                        .allMatch(each -> each.values().bySeed().containsKey(seed)))
-                .toList();
-        if (shared.isEmpty()
-                || shared.size() == seeds.size()
-                || !judge.pairing().apply(setting.get(0).treatment(), shared).paired()) {
-            return required;
-        }
-        notes.add(NoteKind.DIFFERENT_RUNS.note(
-                "only the seeds that all values have are compared: " + shared.size() + " of " + seeds.size()));
-        return required.stream().map(each -> each.only(shared)).toList();
+                question, settings, common, changes, judge.level(), judge.tolerance(), List.copyOf(limits), false, "");
     }
 
     /** Returns a copy with further limits. */
@@ -406,7 +387,12 @@ public record Answer(
                 level,
                 tolerance,
                 Stream.concat(limits.stream(), notes.stream()).distinct().toList(),
-                byDefault);
+                byDefault,
+                mode);
+    }
+
+    private Answer in(String described) {
+        return new Answer(question, settings, common, changes, level, tolerance, limits, isDefault, described);
     }
 
     /** Returns whether a value is significantly worse than the reference, falls far short of it, or cannot win although the reference can. */

@@ -25,7 +25,7 @@ public final class AnswerNotes {
     public static final String FIELD = "note_data";
 
     /** Shares of missing paths count as equal if they differ by at most this many percentage points. */
-    private static final double EQUAL_SHARES = 0.1;
+    static final double EQUAL_SHARES = 0.1;
 
     /** A cost still describes the paths if the penalty changes it by at most this share. */
     private static final double SLIGHT_PENALTY = 0.01;

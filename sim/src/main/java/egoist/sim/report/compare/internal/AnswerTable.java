@@ -231,6 +231,7 @@ public final class AnswerTable {
     /** Returns the answer and its notes as fields of a JSON document. */
     public Map<String, Object> json() {
         Map<String, Object> fields = notes.json();
+        fields.put("heading", text.heading());
         fields.put("question", answer.question().values());
         fields.put("summary", summary.sentences());
         fields.put("faults", faults.json());
@@ -343,11 +344,7 @@ public final class AnswerTable {
         List<Answer.Entry> all = answer.entries().toList();
         List<Answer.Entry> rows = whole || all.size() <= MAX_ROWS ? all : leadingRows();
 
-        Table<Answer.Entry> table = table(rows, varied());
-        for (int left = 1; !allColumns && hasRecovery() && !table.fits(width) && left <= DISPENSABLE.size(); left++) {
-            List<String> omitted = DISPENSABLE.subList(0, left);
-            table = table(rows, varied(), heading -> !omitted.contains(heading));
-        }
+        Table<Answer.Entry> table = allColumns ? table(rows, varied()) : narrowed(rows, width);
         boolean shortened =
                 table.headings().size() < table(rows, varied()).headings().size();
         List<String> caption = List.of(caption("")
@@ -357,6 +354,31 @@ public final class AnswerTable {
                                 + " rows are shown: the leading ones of a setting, and its last"
                         : ""));
         return Paragraphs.fitted(caption, width) + Paragraphs.fitted(terms, width) + table.terminal(width);
+    }
+
+    /** Leaves out as few columns as make the table fit. If none do, a table without a timed fault keeps all, and is split. */
+    private Table<Answer.Entry> narrowed(List<Answer.Entry> rows, int width) {
+        List<String> dispensable = dispensable();
+        List<Table<Answer.Entry>> tables = IntStream.rangeClosed(0, dispensable.size())
+                .mapToObj(count -> dispensable.subList(0, count))
+                .map(omitted -> table(rows, varied(), heading -> !omitted.contains(heading)))
+                .toList();
+        return tables.stream()
+                .filter(table -> table.fits(width))
+                .findFirst()
+                .orElse(tables.get(hasRecovery() ? dispensable.size() : 0));
+    }
+
+    /** Returns the columns that a terminal may lose, starting with the one that says least. */
+    private List<String> dispensable() {
+        if (hasRecovery()) {
+            return DISPENSABLE;
+        }
+        boolean deliversAll = answer.entries()
+                .allMatch(entry -> entry.candidate().mean(Beside.DELIVERED) >= 100 - AnswerNotes.EQUAL_SHARES);
+        return deliversAll
+                ? List.of(Beside.DELIVERED.heading, Beside.MAX_LINKS.heading, "p")
+                : List.of(Beside.MAX_LINKS.heading, "p");
     }
 
     private boolean hasRecovery() {
@@ -372,9 +394,11 @@ public final class AnswerTable {
                 + summary.closing(BriefNotes.MAX_NOTES - notes.brief().size(), width);
     }
 
-    /** Returns the sentences of the answer as the last paragraphs of a Markdown text. */
+    /** Returns the caption and the sentences of the answer as the last paragraphs of a Markdown text. */
     public String markdownAnswer() {
-        return (paragraphs(faults.brief()) + paragraphs(summary.sentences())).stripTrailing() + "\n";
+        return (paragraphs(List.of(caption(""))) + paragraphs(faults.brief()) + paragraphs(summary.sentences()))
+                        .stripTrailing()
+                + "\n";
     }
 
     /** Returns the notes that matter as lines of text, and with {@code details} the others too. */

@@ -22,11 +22,14 @@ public record AnswerText(Answer answer) {
 
     private static final int MAX_NAMES = 8;
 
-    /** Returns a heading such as {@code Time until 90 % have a message, by policy}. */
+    /** The leader's traffic is worth a sentence if it exceeds that of the next value by this factor. */
+    private static final double MIN_PRICE = 1.1;
+
+    /** Returns a heading such as {@code Time until 90 % have a message, by policy, in mode protocol}. */
     public String heading() {
         String title = title(answer.common().getOrDefault("metric", ""));
         return title.substring(0, 1).toUpperCase(Locale.ROOT) + title.substring(1) + ", by "
-                + answer.question().among();
+                + answer.question().among() + (answer.mode().isEmpty() ? "" : ", in " + answer.mode());
     }
 
     /** Returns the name of the outcome in words. */
@@ -131,12 +134,25 @@ public record AnswerText(Answer answer) {
                         + result;
         };
         String lead = name(leader) + standing + "." + (hasPlainMargin(setting) ? margin(leader, next) + "." : "")
-                + reference(setting, next);
+                + reference(setting, next) + price(leader, next);
         return (leader.verdict() == Verdict.UNCLEAR
                         ? (label(setting).isEmpty() ? "There" : "there") + " is no clear winner. " + lead
                                 + rivals(setting, next)
                         : lead)
                 + caveats(setting);
+    }
+
+    /** Returns a sentence on the traffic that the leader needs beyond that of the next value; empty if it needs hardly more. */
+    private String price(Answer.Entry leader, Answer.Entry next) {
+        Candidate own = leader.candidate();
+        Candidate other = next.candidate();
+        return Stream.of(Beside.values())
+                .filter(column -> !column.traffic().isEmpty() && own.mean(column) > MIN_PRICE * other.mean(column))
+                .filter(column -> !own.text(column).equals(other.text(column)))
+                .findFirst()
+                .map(column -> " The price is " + own.text(column) + " " + column.traffic() + ", against "
+                        + other.text(column) + " with " + name(next) + ".")
+                .orElse("");
     }
 
     /** Returns what the winner of a setting has, such as {@code shortest paths} or {@code lowest cost}. */
@@ -253,7 +269,7 @@ public record AnswerText(Answer answer) {
                         + ".";
             case SPLIT_BEFORE ->
                 " With " + all + ", paths were missing even before the fault, and recovery need not restore those.";
-            case SHORTFALL -> " With " + all + ", " + delivered(first) + ".";
+            case SHORTFALL -> isSaidByComparison(setting) ? "" : " With " + all + ", " + delivered(first) + ".";
             case DELIVERS_MORE ->
                 " " + name(leader)
                         + (MeasureLabels.plain(answer.outcome().name()).matches("(messages|propagation|reception)-.*")
@@ -282,6 +298,12 @@ public record AnswerText(Answer answer) {
             case UNSETTLED ->
                 " The order may still change, because the " + trendTitle(first) + " with " + all + " has not settled.";
         };
+    }
+
+    /** Returns whether the leader's shortfall is small, and the sentence on a value that delivers more states it already. */
+    private static boolean isSaidByComparison(Answer.Setting setting) {
+        return !setting.casting(Doubt.DELIVERS_MORE).isEmpty()
+                && setting.leader().candidate().mean(Beside.DELIVERED) >= 100 - AnswerNotes.EQUAL_SHARES;
     }
 
     /** Names the figure whose trend was judged. */

@@ -44,6 +44,16 @@ public enum Beside {
         return heading + ": " + meaning;
     }
 
+    /** Returns the words that follow a value of this column in a sentence; empty unless the column measures traffic. */
+    String traffic() {
+        return switch (this) {
+            case CONTROL -> "kbit/s of control traffic per peer";
+            case KBYTES -> "kB of traffic per peer and message";
+            case KBYTES_PER_SECOND -> "kB/s of traffic per peer";
+            default -> "";
+        };
+    }
+
     boolean appliesTo(double mean) {
         return mean > 0 || (mean == 0 && (this == DELIVERED || this == WORST || this == RECOVERY));
     }

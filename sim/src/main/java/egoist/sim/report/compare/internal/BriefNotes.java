@@ -40,6 +40,12 @@ public final class BriefNotes {
         return Paragraphs.fitted(lines.subList(0, shown), columns) + rest;
     }
 
+    /** Returns only the notes on settings without effect, which even the shortest form of an answer must keep. */
+    public static String ofNoEffect(List<Note> notes, int columns) {
+        return of(
+                notes.stream().filter(note -> note.kind() == NoteKind.NO_EFFECT).toList(), columns);
+    }
+
     /**
      * Returns the two most urgent notes, and counts the rest. A note that the study is not the one that was meant goes before one on
      * a policy.

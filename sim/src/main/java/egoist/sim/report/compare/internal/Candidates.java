@@ -5,6 +5,8 @@ import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Selects the candidates of a question from the observations of a run. Applications, classes and groups become axes of the
@@ -115,6 +118,29 @@ final class Candidates {
                             : Question.unknown("measure", by, observations.names()));
         }
         return all;
+    }
+
+    /**
+     * Gives the candidates of a setting the same seeds, so that their means and their paired tests agree. A seed that a run should
+     * have had counts as missing. One that only the longer of two runs was meant to have is left out, with a note.
+     */
+    static List<Candidate> aligned(List<Candidate> setting, Judge judge, Set<Note> notes) {
+        Set<Integer> seeds = new TreeSet<>();
+        setting.forEach(each -> seeds.addAll(each.values().bySeed().keySet()));
+        List<Candidate> required =
+                setting.stream().map(each -> each.among(seeds)).toList();
+        List<Integer> shared = seeds.stream()
+                .filter(seed -> required.stream()
+                        .allMatch(each -> each.values().bySeed().containsKey(seed)))
+                .toList();
+        if (shared.isEmpty()
+                || shared.size() == seeds.size()
+                || !judge.pairing().apply(setting.get(0).treatment(), shared).paired()) {
+            return required;
+        }
+        notes.add(NoteKind.DIFFERENT_RUNS.note(
+                "only the seeds that all values have are compared: " + shared.size() + " of " + seeds.size()));
+        return required.stream().map(each -> each.only(shared)).toList();
     }
 
     private boolean hasPeers(Treatment treatment, String group) {

@@ -11,6 +11,7 @@ import egoist.sim.result.internal.Remedy;
 import egoist.sim.scenario.Mode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses which results of a run with several modes are compared with a run that has one. */
@@ -44,6 +45,18 @@ public final class ModeChoice {
                 .findFirst()
                 .orElseThrow(() -> new InvalidResultsException(FolderNames.shown(other) + " is in mode " + single
                         + ", but " + FolderNames.shown(own) + " has only " + String.join(" and ", modes)));
+    }
+
+    /** Returns the modes in which two runs are compared; empty if each row has its own mode. */
+    static String described(ResultFolder a, ResultFolder b) {
+        return Stream.of(describedBeside(a, b), describedBeside(b, a))
+                .distinct()
+                .collect(Collectors.joining(" and in "));
+    }
+
+    private static String describedBeside(ResultFolder own, ResultFolder other) {
+        String chosen = of(own, other);
+        return chosen.isEmpty() ? FolderModes.described(own) : FolderModes.described(chosen);
     }
 
     public static List<Note> notes(ResultFolder a, ResultFolder b) {

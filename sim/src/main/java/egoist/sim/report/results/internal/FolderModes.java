@@ -46,6 +46,16 @@ public final class FolderModes {
         return (games ? Mode.GAME : Mode.PROTOCOL).toString();
     }
 
+    /** Returns how a folder's results were obtained, such as {@code mode game}; empty if each row has its own mode. */
+    public static String described(ResultFolder folder) {
+        return swept(folder).isEmpty() ? described(single(folder)) : "";
+    }
+
+    /** Returns the words for a mode, or for {@link #RECORDED}. */
+    public static String described(String mode) {
+        return mode.equals(RECORDED) ? "a recording of real nodes" : "mode " + mode;
+    }
+
     /** Returns a function that gives the mode at a point of the folder's sweep, whether or not mode is an axis. */
     public static Function<Point, String> byPoint(ResultFolder folder) {
         if (!swept(folder).isEmpty()) {
