@@ -30,13 +30,15 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim init}: writes a commented scenario or a policy template. */
 @Command(
         name = "init",
-        description = "Writes a commented scenario to start from, with all settings or as a copy of a shipped scenario."
-                + " If FILE ends in .py or .java, writes a policy template instead and allows its folder.",
+        description =
+                "Writes a short scenario to start from, a scenario with all settings, or a copy of a shipped scenario."
+                        + " If FILE ends in .py or .java, writes a policy template instead and allows its folder.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
             "  egoist sim init mine.yaml && egoist sim run mine.yaml",
-            "  egoist sim init mine.yaml --from quickstart",
+            "  egoist sim init mine.yaml --all",
+            "  egoist sim init mine.yaml --from two-thousand",
             "  egoist sim init my-policy.py",
             "  egoist sim init my-rule.py --rule"
         },
@@ -57,6 +59,9 @@ final class InitCommand implements Callable<Integer> {
             description = "copy this shipped scenario; see 'egoist sim list scenarios'")
     private @Nullable String from;
 
+    @Option(names = "--all", description = "write every setting of a scenario, with its default and its meaning")
+    private boolean all;
+
     @Option(names = "--rule", description = "write a forwarding rule instead of a policy")
     private boolean rule;
 
@@ -65,6 +70,10 @@ final class InitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (all && from != null) {
+            throw new UserError("give either --all or --from; 'egoist sim config show " + from
+                    + "' prints all settings of that scenario");
+        }
         try {
             Path folder = file.toAbsolutePath().getParent();
             if (PolicyTemplate.isPolicy(file) && folder != null) {
@@ -78,7 +87,7 @@ final class InitCommand implements Callable<Integer> {
             String relative = folder == null
                     ? schema.toString()
                     : folder.relativize(schema.toAbsolutePath()).toString();
-            String text = from == null ? ScenarioSchema.template(name(), relative) : shipped(from, relative);
+            String text = from == null ? template(relative) : shipped(from, relative);
             Files.writeString(file, text, StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
         } catch (FileAlreadyExistsException e) {
             throw new UserError(file + " already exists; it was not changed", e);
@@ -89,13 +98,17 @@ final class InitCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
+    private String template(String schema) {
+        return all ? ScenarioSchema.template(name(), schema) : ScenarioSchema.shortTemplate(name(), schema);
+    }
+
     /**
      * Writes a policy template, and adds its folder to the folders from which scenarios may start programs, since the
      * user is the policy's author.
      */
     private int policy(Path folder) throws IOException {
-        if (from != null) {
-            throw new UserError("--from is for scenarios; " + file + " is a program");
+        if (from != null || all) {
+            throw new UserError((all ? "--all" : "--from") + " is for scenarios; " + file + " is a program");
         }
         try {
             Files.writeString(

@@ -14,6 +14,36 @@ import java.util.Map;
  */
 @Internal
 public final class ScenarioSchema {
+    private static final String PEERS = "50";
+    private static final String DEGREES = "2..8";
+    private static final String POLICIES = "[k-random, k-closest, best-response, full-mesh]";
+
+    private static final String SHORT_TEMPLATE = """
+        # yaml-language-server: $schema=%s
+        # Check this scenario with 'egoist sim validate', and run it with
+        # 'egoist sim run'. 'egoist sim init --all' writes a scenario with every key.
+        name: %s
+        peers: %s
+        k: %s    # links per peer; every value from 2 to 8 is simulated
+        # 'egoist sim list policies' shows the others.
+        policies: %s
+        seeds: 10    # repetitions, each on a different network
+
+        # game: peers choose their links in turn, and send no messages
+        # protocol: every message is simulated; needed for churn, faults and loss
+        # live: real nodes run on this machine
+        mode: game
+
+        network:
+          latency: geographic    # generated delays between the cities of the world
+
+        # For your own delays, replace 'geographic' with {model: matrix, file: rtt.csv}.
+        # To let peers join and leave, set 'mode: protocol' and enable these lines:
+        #churn: {model: exponential, session: 1h, absence: 5m}
+        #duration: 30m    # simulated time
+        #warmup: 10m    # the first part of the duration, which is not measured
+        """;
+
     private ScenarioSchema() {}
 
     /** Returns the JSON Schema (draft 2020-12); {@code scenarios/scenario.schema.json} is a copy. */
@@ -21,8 +51,17 @@ public final class ScenarioSchema {
         return standard().schemaText();
     }
 
+    /** Returns a scenario for the same study as {@link #template}, with only the keys that a first study needs. */
+    public static String shortTemplate(String name, String schema) {
+        return SHORT_TEMPLATE.formatted(schema, quoted(name), PEERS, DEGREES, POLICIES);
+    }
+
+    private static String quoted(String name) {
+        return "\"" + name.replaceAll("[\"\\\\\\p{Cntrl}]", " ") + "\"";
+    }
+
     /**
-     * Returns a commented scenario that runs without changes.
+     * Returns a commented scenario with every key, which runs without changes.
      *
      * @param name the name of the scenario
      * @param schema the URL of the JSON Schema, or its path relative to the new scenario
@@ -42,13 +81,13 @@ public final class ScenarioSchema {
                         MeasuresKey.NAME,
                         "[]",
                         "name",
-                        "\"" + name.replaceAll("[\"\\\\\\p{Cntrl}]", " ") + "\"",
+                        quoted(name),
                         "peers",
-                        "50",
+                        PEERS,
                         "k",
-                        "2..8",
+                        DEGREES,
                         "policies",
-                        "[k-random, k-closest, best-response, full-mesh]"));
+                        POLICIES));
     }
 
     /** Returns Markdown tables of every key and every registry entry. */
