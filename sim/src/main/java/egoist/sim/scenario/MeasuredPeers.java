@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 /**
  * Resolves {@code peers: all} and {@code peers: at most 50} to a number, using the size of the measured network.
  * Values of k that are too large for that number are dropped, since the scenario's author could not know it.
+ * A generated network has any size, so there {@code at most 50} means 50.
  */
 final class MeasuredPeers {
     static final String ALL = "all";
@@ -30,6 +31,7 @@ final class MeasuredPeers {
     /** Returns an error if the number of peers must come from the network, but the network is not a measured one. */
     static List<Problem> problems(Section scenario, ScenarioRegistries registries) {
         if (!scenario.sound("peers")
+                || !ALL.equals(scenario.word("peers"))
                 || !scenario.section("network").sound("latency")
                 || !latency(scenario, registries).data().isEmpty()) {
             return List.of();
@@ -56,6 +58,9 @@ final class MeasuredPeers {
         int peers = latency.maxPeers() - newcomers;
         if (!word.equals(ALL)) {
             peers = Math.min(peers, Integer.parseInt(word.replaceAll("\\D", "")));
+        }
+        if (latency.data().isEmpty()) {
+            return List.of(GivenSetting.flag("'peers: " + word + "'", "peers", Integer.toString(peers)));
         }
         List<GivenSetting> given = new ArrayList<>();
         given.add(GivenSetting.flag(ORIGIN, "peers", Integer.toString(peers)));
