@@ -37,4 +37,5 @@ seeds: 5
 seed: 1
 network:
   latency: geographic
-game: {epochs: 60, warmup-epochs: 40, measure-epochs: 20}
+# Policies that learn need many epochs. GossipSub is the slowest, and gains another 4 % by epoch 960.
+game: {epochs: 240, warmup-epochs: 200, measure-epochs: 40}

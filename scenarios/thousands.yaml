@@ -9,5 +9,6 @@ k: 6
 metric: delay
 policies: [bounded-best-response, close-random, k-closest, k-random]
 seeds: 3
+game: {epochs: 80}
 network:
   latency: geographic
