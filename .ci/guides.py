@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Follows the README and the guides to real nodes from their own text: guides.py [--machines] [GUIDE...].
-Run it after './mvnw verify'.
+Run it after './mvnw verify'. 'guides.py --first' runs only the README's first command, which needs no build before it.
 
 Each machine is a folder with ports of its own on 127.0.0.1. The blocks 'sh' and 'console' are run, the latter on the machine that the
 prompt names. As for scenarios/readme.sh, a comment before a block marks it:
@@ -35,12 +35,15 @@ BLOCK = re.compile(r"(?ms)^(?:<!-- ([^\n]*) -->\n)?```(\w*)\n(.*?)^```$")
 COMMAND = re.compile(r"(?m)^(\w+)\$ (.*)\n((?:(?!\w+\$ ).*\n)*)")
 TIMEOUT_SECONDS = 600
 
-# The only changes to commands, apart from ports. They shorten what would take many minutes.
+# The only changes to commands, apart from ports. They shorten what would take many minutes, or avoid a download.
 SHORTENED = {
     "--for 30m": "--for 5s",
     "mode=game,protocol,live": "mode=game,protocol,live --set policies=spread.py --set seeds=1 --set duration=2m --set warmup=1m",
     "--set seeds=30": "--set seeds=3",
-    "--set peers=1000 --set duration=20m": "--set peers=40 --set seeds=1 --set speed-up=10 --set warmup=8m --set duration=10m --out live",
+    "--set peers=1000 --set seeds=1": "--set peers=40 --set seeds=1 --set speed-up=10 --set warmup=8m --set duration=10m --out live",
+    "DefinitionBenchmark": "DefinitionBenchmark -p peers=50 -wi 0 -i 1 -r 100ms",
+    "java -jar": "java -Djmh.ignoreLock=true -jar",
+    "sim run planetlab": "sim run planetlab --set network.latency=geographic",
 }
 
 # Runs its arguments in a new terminal. That has no size, so the launcher assumes 80 columns.
@@ -83,6 +86,8 @@ class Reader:
     def __init__(self, home: Path, machines: list[str], sshd: int) -> None:
         self.home = home
         self.machines = machines
+        self.folders = {machine: home / machine for machine in machines}
+        self.path = os.pathsep.join([str(ROOT), os.environ["PATH"]])
         self.sshd = sshd
         self.ports: dict[tuple[str, str], int] = {}
         self.token = ""
@@ -113,7 +118,7 @@ class Reader:
         command = self.localized(machine, command.replace("mosquitto_pub ", "mosquitto_pub -p 1883 "))
         print(f"{machine}$ {command}", flush=True)
         environment = os.environ | {
-            "PATH": os.pathsep.join([str(self.home / "bin"), str(ROOT), os.environ["PATH"]]),
+            "PATH": os.pathsep.join([str(self.home / "bin"), self.path]),
             "XDG_CONFIG_HOME": str(self.home / machine / ".config"),
             "EGOIST_LISTEN": f"127.0.0.1:{self.port(machine, '61223')}",
             "EGOIST_API_LISTEN": f"127.0.0.1:{self.port(machine, '61224')}",
@@ -122,7 +127,7 @@ class Reader:
         (self.home / "input").write_text(self.token)
         with (self.home / "input").open() as token, (self.home / output).open("w") as out, (self.home / "errors").open("w") as errors:
             return subprocess.Popen(
-                ["sh", "-c", "exec " + command], cwd=self.home / machine, env=environment, stdin=token, stdout=out, stderr=errors
+                ["sh", "-c", "exec " + command], cwd=self.folders[machine], env=environment, stdin=token, stdout=out, stderr=errors
             )
 
     def attempt(self, machine: str, command: str) -> int:
@@ -165,7 +170,7 @@ class Reader:
         for block in BLOCK.finditer(text):
             mark, language, content = block[1] or "", block[2], block[3]
             if mark.startswith("file: "):
-                (self.home / "server" / mark[6:]).write_text(self.localized("server", content))
+                (self.folders["server"] / mark[6:]).write_text(self.localized("server", content))
             elif mark.startswith("edit: "):
                 self.edit(mark[6:], content, "replace" in text[: block.start()].rstrip().rpartition("\n\n")[2].lower())
             elif mark.startswith("$ "):
@@ -186,27 +191,54 @@ class Reader:
                 os.kill(int(lock.read_text()), signal.SIGKILL)
 
 
+def first_command(reader: Reader, text: str) -> None:
+    """Runs the README's first command in the clone. The second one is the step 'quick' of .ci/run, which follows."""
+    commands, shown = (block[2] for block in BLOCK.findall(text)[:2])
+    simulate, test = (line.split("#")[0].strip() for line in commands.splitlines())
+    require(test == "./mvnw test", f"the second command is not that of the step 'quick': {test}")
+    reader.folders["server"] = ROOT
+    printed = reader.run("server", f"{IN_TERMINAL} {simulate}")
+    require(shown in printed, f"the page shows another output; run scenarios/readme.sh\n{printed}")
+    require("note:" not in printed, f"the first result has a note:\n{printed}")
+    require(" left; simulated " in printed or "already finished" in printed, f"the run shows no progress:\n{printed}")
+    require((ROOT / re.findall(r"`(results/\S+)`", text)[0]).is_file(), "the report is not where the page says")
+
+
 def readme(reader: Reader, text: str) -> None:
-    _, loop, study, policy, deployment = re.split(r"(?m)^## [1234]\. ", text)
-    improve(reader, loop)
-    policy, table = policy.split("```text\n")
-    reader.follow(study + policy)
-    ranking = reader.run("server", f"{IN_TERMINAL} egoist sim compare results/study --ranking")
-    require(table.split("```")[0] in ranking, f"the comparison prints another table:\n{ranking}")
-    require("choose each other" not in ranking and "fewer links" not in ranking, f"the policy loses links:\n{ranking}")
+    """Follows the README after its first two commands."""
+    _, scenario, policy, live, core, *_ = re.split(r"(?m)^## ", text)
+    setup = next(block for block in BLOCK.finditer(scenario) if block[2] == "sh")
+    enter(reader, setup[3])
+    for section in scenario[setup.end() :], policy:
+        reader.follow(section)
+        require("note:" not in reader.read("output"), f"the result has a note:\n{reader.read('output')}")
+    require("| mine.py " in reader.read("output"), "the comparison lacks the reader's policy")
 
-    live = re.findall(r"`(egoist sim run study\.yaml .*?)`", (ROOT / "sim/docs/modes.md").read_text())[0]
-    require("live / protocol" in reader.run("server", live), "the study does not compare sockets with their simulation")
-    benchmark = re.findall(r"`java -jar (.*?)`", deployment)[0]
-    timing = reader.run("server", f"java -Djmh.ignoreLock=true -jar {ROOT}/{benchmark} -p peers=50 -wi 0 -i 1 -r 100ms")
-    require("us/op" in timing, f"the benchmark measures nothing:\n{timing}")
+    on_sockets = re.findall(r"`(egoist sim run two-thousand .*?)`", (ROOT / "sim/docs/modes.md").read_text())[0]
+    require("live / protocol" in reader.run("server", on_sockets), "the study does not compare sockets with their simulation")
 
-    local_nodes(reader, re.findall(r"`(egoist node dev .*?)`", table)[0])
-    reader.follow(deployment)
-    runs(reader, re.findall(r"They run `(\S+)`", deployment)[0])
+    one_machine, real_machines = live.split("### 2. ")
+    improve(reader, one_machine)
+    local_nodes(reader, "egoist node dev --nodes 8 " + re.findall(r"`(--policy .*?)`", one_machine)[0])
+    reader.follow(real_machines)
+    runs(reader, re.findall(r"The machines run `(\S+)`", real_machines)[0])
     require("Keep what runs" in reader.run("server", "egoist sim what-if"), "two linked machines are advised to change")
     reader.run("server", "egoist node deploy --policy bounded-best-response --k 6")
     runs(reader, "bounded-best-response")
+
+    reader.folders["server"] = ROOT
+    build, benchmark, paper = BLOCK.findall(core)[0][2].splitlines()
+    require(build == "./mvnw -DskipTests package", f"the benchmark needs another build than CI has made: {build}")
+    require("us/op" in reader.run("server", benchmark), "the benchmark measures nothing")
+    require("best-response is significantly best in 7" in reader.run("server", paper), "the paper's result does not repeat")
+
+
+def enter(reader: Reader, commands: str) -> None:
+    """Runs commands in a shell in the clone, and gives the server the folder and the path with which that shell ends."""
+    script = commands + 'echo "$PWD"; echo "$PATH"'
+    printed = subprocess.check_output(["sh", "-ec", script], cwd=ROOT, env=os.environ | {"HOME": str(reader.home)}, text=True)
+    folder, reader.path = printed.splitlines()
+    reader.folders["server"] = Path(folder)
 
 
 def runs(reader: Reader, policy: str) -> None:
@@ -229,9 +261,8 @@ def stop_trial(nodes: subprocess.Popen[bytes]) -> None:
 
 def improve(reader: Reader, text: str) -> None:
     """Follows the loop on one machine. Its figures depend on the machine's load, so only the verdicts are checked."""
-    start, shown = (block[2] for block in BLOCK.findall(text))
-    nodes = start_trial(reader, start.strip())
-    ask = shown.splitlines()[0].removeprefix("$ ")
+    start, ask, shown = (block[2].strip() for block in BLOCK.findall(text))
+    nodes = start_trial(reader, start)
     answer = reader.run("server", ask).splitlines()
     require(answer[0] in shown and "egoist node deploy" in answer[-1], "the answer is another:\n" + "\n".join(answer))
     reader.run("server", answer[-1].strip())
@@ -320,12 +351,13 @@ GUIDES: dict[str, tuple[Callable[[Reader, str], None], list[str]]] = {
 
 
 def main(arguments: list[str]) -> None:
-    pages = [each for each in arguments if each != "--machines"] or list(GUIDES)
+    guides = {"README.md": (first_command, ["server"])} if "--first" in arguments else GUIDES
+    pages = [each for each in arguments if each not in ("--machines", "--first")] or list(guides)
     with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Greeter) as sshd:
         threading.Thread(target=sshd.serve_forever, daemon=True).start()
         for page in pages:
             began = time.monotonic()
-            walk, machines = GUIDES[page]
+            walk, machines = guides[page]
             with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as home:
                 reader = Reader(Path(home), machines, sshd.server_address[1])
                 try:

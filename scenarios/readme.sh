@@ -1,8 +1,9 @@
 #!/bin/sh
 # Runs the commands that the manual shows and puts what they print, and the figures they draw, back into it:  scenarios/readme.sh [PAGE...]
 # A block begins with a line <!-- $ COMMAND --> and ends with <!-- end of output -->.
+# If it begins with <!-- output of COMMAND --> instead, it does not show the command.
 # Each page runs in an empty folder, where a line <!-- file: NAME --> saves the code block that follows it.
-# Commands run in a terminal of 80 columns, as they do for a reader. That needs Python 3.10 or newer.
+# Commands run in a terminal of 80 columns, as they do for a reader. That needs Python 3.10 or newer. The README's map needs Chromium.
 set -eu
 cd "$(dirname "$0")/.."
 ./egoist sim --version >/dev/null # builds first, so that no block shows it
@@ -23,6 +24,14 @@ figure() {
   cp "$scratch/figures/$2.png" "scenarios/figures/$3.png"
 }
 
+# map RESULTS: photographs the map of a report, after a style has made it fill the window.
+map() {
+  style='#map { position: fixed !important; inset: 0; z-index: 99; margin: 0; border: 0; border-radius: 0 }'
+  sed "s|^</head>|<style>$style</style>&|" "$1/report.html" >"$scratch/map.html"
+  chromium --headless --no-sandbox --disable-gpu --hide-scrollbars --user-data-dir="$scratch/chromium" --window-size=1000,500 \
+    --virtual-time-budget=15000 --screenshot=scenarios/figures/map.jpeg "file://$scratch/map.html" 2>/dev/null
+}
+
 [ $# -gt 0 ] || set -- README.md sim/docs/*.md
 for page in "$@"; do
   folder=$(mktemp -d "$scratch/guide.XXXXXX")
@@ -39,6 +48,13 @@ for page in "$@"; do
         printf '```\n'
         shown=yes
         ;;
+      '<!-- output of '*' -->')
+        command=${line#<!-- output of }
+        printf '%s\n```\n' "$line"
+        (cd "$folder" && in_terminal "${command% -->}")
+        printf '```\n'
+        shown=yes
+        ;;
       '<!-- file: '*' -->')
         file=${line#<!-- file: }
         awk -v mark="$line" '$0 == mark { on = 1; getline; next } /^```/ { on = 0 } on' "$page" >"$folder/${file% -->}"
@@ -50,6 +66,7 @@ for page in "$@"; do
   done <"$page" >"$new"
   cp "$new" "$page"
   case $page in
+    README.md) map "$folder/results/two-thousand" ;;
     */first-study.md) figure "$folder/results/study" cost-k.delay.n30 first-study-cost-k ;;
     */churn.md) figure "$folder/results/crash" outage-time.delay.n30.k4 crash-outage ;;
   esac

@@ -71,7 +71,7 @@ exit /b %errorlevel%
 :help
 echo Egoist: overlays in which every peer chooses its own neighbours.
 echo.
-echo   egoist sim run quickstart      compare wiring policies in a simulated network
+echo   egoist sim run two-thousand    compare policies among 2,000 simulated peers
 echo   egoist sim list policies       list the policies that can be compared
 echo   egoist node dev                run a trial overlay of five nodes here
 echo   egoist node invite --for NAME  found an overlay, and invite another machine

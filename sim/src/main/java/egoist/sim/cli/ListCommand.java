@@ -55,7 +55,7 @@ import picocli.CommandLine.Spec;
 final class ListCommand implements Callable<Integer> {
 
     private static final List<String> FIRST_SCENARIOS = Stream.of(
-                    "quickstart", "rivals", "planetlab", "churn", "what-if")
+                    "two-thousand", "quickstart", "rivals", "planetlab", "churn", "what-if")
             .map(name -> "scenarios/" + name + ".yaml")
             .toList();
 

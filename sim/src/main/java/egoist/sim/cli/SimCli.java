@@ -57,7 +57,7 @@ import picocli.CommandLine.Spec;
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  egoist sim run scenarios/quickstart.yaml",
+            "  egoist sim run two-thousand",
             "  egoist sim run scenarios/quickstart.yaml --set peers=30 --set k=2,4 -j 1",
             "  egoist sim list policies"
         },

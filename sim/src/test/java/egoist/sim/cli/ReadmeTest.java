@@ -1,16 +1,21 @@
 package egoist.sim.cli;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.result.internal.NoteKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the README's quick claims. Its examples take too long for this suite, so {@code .ci/guides.py} runs them. */
 class ReadmeTest {
@@ -40,7 +45,7 @@ class ReadmeTest {
         Run run = Run.inTerminal(80, "run", "../scenarios/quickstart.yaml", "--quiet", "--out", folder.toString());
 
         assertTrue(run.out().contains("""
-                Cost, by policy (in ms, delay, n = 50, 10 seeds, less is better)
+                Cost, by policy, in mode game (in ms, delay, n = 50, 10 seeds, less is better)
                 policy \\ k         2       3       4       5       6       7       8   max links
                 best-response   99.7*   81.1*   74.9*   72.3*   70.7*   69.8*   69.1*       9-21
                 k-closest      204.6   133.7   111.1   101.8    96.2    93.8    91.1        5-16
@@ -49,6 +54,44 @@ class ReadmeTest {
                 full-mesh       66.6^   66.6^   66.6^   66.6^   66.6^   66.6^   66.6^         49
                 * significantly best; ^ links to all peers, not ranked; --details adds intervals
                 """), run.out());
+    }
+
+    /** The other scenarios for newcomers need a download, or have a test of their whole output. */
+    @ParameterizedTest
+    @ValueSource(strings = {"rivals", "churn", "thousands"})
+    @Tag("experiments")
+    @Tag("slow")
+    void aScenarioForNewcomersRunsUntilItHasSettled(String name) {
+        Run run = Run.egoist("run", "../scenarios/" + name + ".yaml", "--format=json", "--out=" + folder)
+                .expect(0);
+
+        assertFalse(run.out().contains('"' + NoteKind.UNSETTLED.id() + '"'), run.err());
+    }
+
+    @Test
+    void theReadmeIsShortAndBeginsWithTwoCommands() throws IOException {
+        String text = ManualPage.read("README.md").text();
+        String start = text.lines().limit(24).collect(Collectors.joining("\n", "", "\n"));
+        assertTrue(
+                start.matches(
+                        "(?s)(?:(?!```).)*```sh\n\\./egoist sim run [-\\w]+( +#[^\n]*)?\n\\./mvnw test( +#[^\n]*)?\n```\n.*"),
+                start);
+
+        String shown = text.replaceAll("<!--.*-->|(?<=])\\([^)]*\\)", "");
+        long words = Pattern.compile("\\S+").matcher(shown).results().count();
+        long links = Pattern.compile("]\\(")
+                .matcher(text.substring(0, text.indexOf("## The manual")))
+                .results()
+                .count();
+        assertTrue(words <= 1400 && links <= 25, words + " words and " + links + " links");
+    }
+
+    @Test
+    void theReadmeShowsAllSettingsOfItsFirstScenario() throws IOException {
+        String scenario = Files.readString(Path.of("../scenarios/two-thousand.yaml"));
+        String settings = scenario.substring(scenario.indexOf("\nmode: "));
+
+        assertTrue(ManualPage.read("README.md").text().contains("```yaml" + settings + "```"), settings);
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.ExitCodes;
 import egoist.sim.Effort;
+import egoist.sim.scenario.ScenarioReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -158,7 +159,7 @@ class RunCommandTest {
         String home = System.setProperty("egoist.home", "..");
         try {
             assertBeginsWith(8, "policies", "balanced-best-response");
-            assertBeginsWith(5, "scenarios", "scenarios/quickstart.yaml");
+            assertBeginsWith(6, "scenarios", "scenarios/two-thousand.yaml");
         } finally {
             if (home == null) {
                 System.clearProperty("egoist.home");
@@ -243,6 +244,60 @@ class RunCommandTest {
                 System.setProperty("egoist.home", home);
             }
         }
+    }
+
+    @Test
+    void initWritesAShortScenarioForTheSameStudyAsWithAllKeys() throws IOException {
+        Path brief = folder.resolve("brief.yaml");
+        Path whole = folder.resolve("whole.yaml");
+        egoist("init", brief.toString()).expect(0);
+        egoist("init", whole.toString(), "--all").expect(0);
+
+        List<String> lines = Files.readAllLines(brief);
+        assertTrue(lines.size() <= 40 && Files.readAllLines(whole).size() > 400);
+        assertEquals(
+                4,
+                lines.stream()
+                        .limit(24)
+                        .filter(line -> line.matches("(peers|k|policies|mode): .*"))
+                        .count());
+        assertEquals(settingsOf(whole), settingsOf(brief));
+
+        // The file's advice on churn must work.
+        Files.writeString(
+                brief,
+                Files.readString(brief).replace("mode: game", "mode: protocol").replaceAll("(?m)^#(?=\\w)", ""));
+        assertTrue(settingsOf(brief).contains("churn.model=exponential"));
+        assertFalse(egoist("validate", brief.toString()).expect(0).out().contains("does not use"));
+
+        egoist("init", folder + "/other.yaml", "--all", "--from=quickstart").expect(ExitCodes.USAGE);
+        egoist("init", folder + "/other.py", "--all").expect(ExitCodes.USAGE);
+    }
+
+    private static List<String> settingsOf(Path scenario) {
+        return new ScenarioReader()
+                .read(scenario, List.of("name=same")).orThrow().settings().stream()
+                        .map(setting -> setting.path() + "=" + setting.value())
+                        .filter(setting -> !setting.equals("measures=[]"))
+                        .toList();
+    }
+
+    @Test
+    void atMostFiftyPeersAreFiftyOnAGeneratedNetwork() {
+        String[] command = {
+            "run",
+            "../scenarios/planetlab.yaml",
+            "--set=network.latency=geographic",
+            "--set=seeds=1",
+            "--set=k=2",
+            "--out=" + folder
+        };
+        assertTrue(egoist(command).expect(0).out().contains(" 50 peers"));
+
+        Run all = egoist("validate", command[1], command[2], "--set=peers=all");
+        assertTrue(all.expect(ExitCodes.USAGE).err().contains("must be a number here"), all.err());
+        Run few = egoist("validate", command[1], command[2], "--set=peers=at most 5");
+        assertTrue(few.expect(ExitCodes.USAGE).err().contains("too large for 5 peers"), few.err());
     }
 
     @Test

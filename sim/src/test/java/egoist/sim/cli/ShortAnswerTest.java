@@ -1,5 +1,6 @@
 package egoist.sim.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -68,6 +69,58 @@ class ShortAnswerTest {
         assertTrue(
                 details.contains("rewired: peers that open a link") && details.contains("all links of the overlay"),
                 details);
+    }
+
+    /** Runs the README's first scenario among a few peers. */
+    private String twoThousand(String... options) {
+        return Run.inTerminal(
+                        80,
+                        Stream.concat(
+                                        Stream.of(
+                                                "run",
+                                                "../scenarios/two-thousand.yaml",
+                                                "--set=peers=60",
+                                                "--out=" + folder),
+                                        Stream.of(options))
+                                .toArray(String[]::new))
+                .expect(0)
+                .out();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 21, 26, 32})
+    void aLongNameDoesNotSplitTheTable(int length) {
+        String name = "b".repeat(length);
+        String out = twoThousand("-q", "--set=policies=[{policy: bounded-best-response, as: " + name + "}, bitcoin]");
+
+        List<String> headings =
+                out.lines().filter(line -> line.matches("[| ]*policy .*")).toList();
+        assertEquals(1, headings.size(), out);
+        assertTrue(headings.get(0).contains("kbit/s") && out.lines().allMatch(line -> line.length() <= 80), out);
+        assertEquals(
+                !headings.get(0).matches(".*delivered.* p .*max.*"), flat(out).contains("--details adds columns"), out);
+    }
+
+    @Test
+    void theAnswerStatesThePriceOnlyIfTheLeaderSendsMore() {
+        String out = flat(twoThousand());
+        JsonNode values = JsonMapper.shared()
+                .readTree(Run.egoist("compare", folder.toString(), "--format=json")
+                        .out())
+                .at("/answer/values");
+        String price = "The price is %s kbit/s of control traffic per peer, against %s with close-random."
+                .formatted(
+                        Numbers.fixed(values.at("/0/control_kbits_per_s").asDouble(), 2),
+                        Numbers.fixed(values.at("/1/control_kbits_per_s").asDouble(), 2));
+        assertTrue(out.contains(price), out);
+        assertFalse(out.contains("messages/s"), out);
+
+        // Neither policy searches for better links, so both send only what keeps the overlay alive.
+        String alike = twoThousand(
+                "--details", "--force", "--set=policies=[bitcoin, {policy: bitcoin, most-links: 8, as: limited}]");
+        assertTrue(flat(alike).contains("That of ") || flat(alike).contains("Those of "), alike);
+        assertFalse(alike.contains("price"), alike);
+        assertTrue(alike.contains("messages/s"), alike);
     }
 
     @Test
