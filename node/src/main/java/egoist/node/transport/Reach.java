@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Reach {
+    private static final Pattern BEFORE_016 = Pattern.compile("|0\\.(\\d|1[0-5])\\b.*");
+
     private final Directory directory;
     private final FrameLinks links;
     private final Pairs pairs;
@@ -83,6 +86,11 @@ public final class Reach {
     /** Returns whether the member runs a version up to 0.13, which cannot relay on a path. */
     public boolean predatesPaths(GlobalId member) {
         return version(member).matches("0\\.([0-9]|1[0-3])\\b.*");
+    }
+
+    /** Returns whether the member runs a version up to 0.15, or an unknown one. */
+    public boolean isBefore016(GlobalId member) {
+        return BEFORE_016.matcher(version(member)).matches();
     }
 
     /** Returns whether the member runs a version from 0.15 on, whose requests for paths state their time. */

@@ -27,8 +27,8 @@ final class FairRateLimiter<K> {
 
     private final Queue<Piece<K>> waiting = new PriorityQueue<>(Comparator.comparingLong(piece -> piece.start));
 
-    /** The number of waiting pieces of each client that has any. */
-    private final Map<K, Integer> counts = new HashMap<>();
+    /** The waiting pieces of each client that has any. */
+    private final Map<K, Backlog> backlogs = new HashMap<>();
 
     /** The virtual clock: the latest start of a granted piece. */
     private long clock;
@@ -42,9 +42,13 @@ final class FairRateLimiter<K> {
 
     private long lastNanos;
 
+    /** The number of a client's waiting pieces, and where the latest ends on the virtual clock. */
+    private record Backlog(int pieces, long end) {}
+
     /** One direction of a circuit. */
     static final class Flow<K> {
         private final K client;
+        private final boolean inLine;
         private final Runnable wake;
 
         /** Where the flow's latest piece ends on the virtual clock. */
@@ -53,9 +57,11 @@ final class FairRateLimiter<K> {
         /**
          * Creates a flow that has sent nothing.
          *
+         * @param inLine whether the flow's pieces may be large, and wait behind all earlier pieces of its client
          * @param wake is run when a piece of the flow is granted; must not block
          */
-        Flow(K client, Runnable wake) {
+        Flow(K client, boolean inLine, Runnable wake) {
+            this.inLine = inLine;
             this.client = client;
             this.wake = wake;
         }
@@ -102,8 +108,8 @@ final class FairRateLimiter<K> {
     }
 
     /** Returns the most bytes that a flow should request at once. Needs no lock. */
-    int pieceBytes() {
-        return pieceBytes;
+    int pieceBytes(Flow<K> flow) {
+        return flow.inLine ? Integer.MAX_VALUE : pieceBytes;
     }
 
     /**
@@ -130,10 +136,13 @@ final class FairRateLimiter<K> {
     }
 
     Piece<K> enqueue(Flow<K> flow, int bytes) {
+        Backlog before = backlogs.getOrDefault(flow.client, new Backlog(0, Long.MIN_VALUE));
         // A byte costs a flow as many ticks as its client has busy flows, so a client gains nothing by opening more.
-        long ticksPerByte = counts.merge(flow.client, 1, Integer::sum);
-        Piece<K> piece = new Piece<>(flow, bytes, Math.max(flow.end, clock - ticksPerByte * MIN_PIECE_BYTES));
+        long ticksPerByte = flow.inLine ? 1 : before.pieces + 1;
+        long earliest = flow.inLine ? Math.max(flow.end, before.end) : flow.end;
+        Piece<K> piece = new Piece<>(flow, bytes, Math.max(earliest, clock - ticksPerByte * MIN_PIECE_BYTES));
         flow.end = piece.start + ticksPerByte * bytes;
+        backlogs.put(flow.client, new Backlog(before.pieces + 1, flow.end));
         waiting.add(piece);
         return piece;
     }
@@ -152,7 +161,8 @@ final class FairRateLimiter<K> {
         refill(nowNanos);
         while (tokens > 0 && !waiting.isEmpty()) {
             Piece<K> piece = waiting.remove();
-            counts.computeIfPresent(piece.flow.client, (client, count) -> count == 1 ? null : count - 1);
+            backlogs.computeIfPresent(
+                    piece.flow.client, (client, own) -> own.pieces == 1 ? null : new Backlog(own.pieces - 1, own.end));
             clock = Math.max(clock, piece.start);
             tokens -= piece.bytes;
             piece.served = true;

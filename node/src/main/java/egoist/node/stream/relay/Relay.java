@@ -233,13 +233,16 @@ public final class Relay {
 
     private void copy(Joint joint, RelayPermits.Permit permit, Socket from, Socket to, LongAdder own, LongAdder all) {
         byte[] buffer = new byte[MIN_BUFFER];
+        // An older entry gives up a circuit on which no whole frame arrives, as soon as a new circuit is faster to
+        // answer.
+        boolean inLine = legs.reach().isBefore016(joint.entry);
         Semaphore turn = new Semaphore(0);
-        FairRateLimiter.Flow<GlobalId> flow = new FairRateLimiter.Flow<>(joint.entry, turn::release);
+        FairRateLimiter.Flow<GlobalId> flow = new FairRateLimiter.Flow<>(joint.entry, inLine, turn::release);
         try {
             from.setSoTimeout(SILENT_MILLIS);
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
-            for (int read = readPiece(in, buffer); read >= 0; read = readPiece(in, buffer)) {
+            for (int read = readPiece(in, buffer, flow); read >= 0; read = readPiece(in, buffer, flow)) {
                 permit.waiting.incrementAndGet();
                 awaitTurn(flow, turn, read);
                 out.write(buffer, 0, read);
@@ -259,8 +262,8 @@ public final class Relay {
     }
 
     @SuppressWarnings("GuardedBy") // pieceBytes needs no lock
-    private int readPiece(InputStream in, byte[] buffer) throws IOException {
-        return in.read(buffer, 0, Math.min(buffer.length, limiter.pieceBytes()));
+    private int readPiece(InputStream in, byte[] buffer, FairRateLimiter.Flow<GlobalId> flow) throws IOException {
+        return in.read(buffer, 0, Math.min(buffer.length, limiter.pieceBytes(flow)));
     }
 
     private byte[] fit(byte[] buffer, int read) {

@@ -2,6 +2,7 @@ package egoist.node.stream.relay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ class FairRateLimiterTest {
     private static final int PIECE = 1000;
 
     private static FairRateLimiter.Flow<String> flow(String client) {
-        return new FairRateLimiter.Flow<>(client, () -> {});
+        return new FairRateLimiter.Flow<>(client, client.equals("old"), () -> {});
     }
 
     /** A circuit that requests its next piece a pause after the previous one was granted. */
@@ -61,7 +62,7 @@ class FairRateLimiterTest {
         List<Sender> downloads = new ArrayList<>();
         for (String client : clients) {
             for (int count = 1 + random.nextInt(24); count > 0; count--) {
-                downloads.add(new Sender(client, limiter.pieceBytes() / (1 + random.nextInt(2)), 0));
+                downloads.add(new Sender(client, limiter.pieceBytes(flow(client)) / (1 + random.nextInt(2)), 0));
             }
         }
         Sender typing = new Sender("a", 60, 150);
@@ -79,6 +80,23 @@ class FairRateLimiterTest {
                     .count();
             double share = 60.0 * rate / clients.size() / (double) siblings;
             assertEquals(share, (double) download.sent, 0.05 * share, download.client + " of " + siblings);
+        }
+    }
+
+    @Test
+    void theCircuitsOfAnOlderClientWaitInOneLineThatHoldsUpNoOtherClient() {
+        FairRateLimiter<String> limiter = new FairRateLimiter<>(PIECE, PIECE, 0);
+        List<FairRateLimiter.Piece<String>> line = new ArrayList<>();
+        for (int bytes : new int[] {PIECE, PIECE, PIECE, 1}) {
+            line.add(limiter.enqueue(flow("old"), bytes));
+        }
+        limiter.serve(0);
+        FairRateLimiter.Piece<String> other = limiter.enqueue(flow("new"), PIECE);
+        long nanos = 0;
+        for (FairRateLimiter.Piece<String> next : List.of(other, line.get(1), line.get(2), line.get(3))) {
+            assertSame(next, limiter.next());
+            nanos += limiter.serve(nanos);
+            limiter.serve(nanos);
         }
     }
 
