@@ -21,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocket;
 
 /**
@@ -31,9 +30,6 @@ import javax.net.ssl.SSLSocket;
 final class NodeOverlay implements Overlay {
     /** How long the list of relays is cached. Computing the list reads the record of every member. */
     private static final long RELAYS_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
-    /** An empty version is unknown, and counts as an earlier one. */
-    private static final Pattern BEFORE_016 = Pattern.compile("|0\\.(\\d|1[0-5])\\b.*");
 
     private static final long BYTES_PER_KBIT = 125;
     private static final double BYTES_PER_MBIT = 125_000;
@@ -116,7 +112,7 @@ final class NodeOverlay implements Overlay {
 
     @Override
     public boolean keepsRequestOnReset(GlobalId member) {
-        return !BEFORE_016.matcher(ground.legs().reach().version(member)).matches();
+        return !ground.legs().reach().isBefore016(member);
     }
 
     @Override

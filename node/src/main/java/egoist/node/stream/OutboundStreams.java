@@ -370,8 +370,13 @@ final class OutboundStreams {
                     whyNoRoute(client.stream()));
         }
         if (outcome == Outcome.DISPLACED) {
-            String text = "a silent, half-closed connection to " + label
+            String text = "a silent connection to " + label
                     + " was reset for one to another service, because limits.streams or a relay's limits.relayed was reached";
+            registry.failed(exit, from, to.toString(), outcome.label(), text);
+        }
+        if (outcome == Outcome.ABANDONED) {
+            String text = "the client had left, and the service on " + label
+                    + " did not read the rest of its data for 6 minutes";
             registry.failed(exit, from, to.toString(), outcome.label(), text);
         }
         if (outcome == Outcome.LOST || outcome == Outcome.DENIED) {

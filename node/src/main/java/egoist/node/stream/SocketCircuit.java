@@ -139,6 +139,11 @@ final class SocketCircuit implements CircuitEnd.Io {
     }
 
     @Override
+    public boolean pollArrival() {
+        return leg.pollArrival();
+    }
+
+    @Override
     public void close() {
         core.defer(leg::close); // close the plain socket, because the TLS socket would try to send an alert
     }

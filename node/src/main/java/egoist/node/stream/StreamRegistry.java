@@ -102,7 +102,7 @@ final class StreamRegistry {
 
         private long displaceableNanos() {
             StreamEnd now = stream;
-            return now == null ? 0 : now.displaceableNanos();
+            return now == null ? 0 : now.progress().displaceableNanos();
         }
 
         void pin() {
@@ -199,7 +199,7 @@ final class StreamRegistry {
             }
         }
         boolean admitted = core.call(() -> displaceOther(line));
-        limits.reached("this node " + (admitted ? "resets half-closed" : "refuses")
+        limits.reached("this node " + (admitted ? "resets silent" : "refuses")
                 + " streams, because it has reached limits.streams (" + maxStreams() + ")");
         return admitted ? line : null;
     }

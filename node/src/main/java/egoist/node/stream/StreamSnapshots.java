@@ -96,7 +96,7 @@ final class StreamSnapshots {
         List<StreamRegistry.Line> lines = registry.open();
         Map<StreamRegistry.Line, Stall> stalls = new LinkedHashMap<>();
         core.run(() -> lines.forEach(line -> Stream.ofNullable(line.stream())
-                .flatMap(stream -> Stream.ofNullable(stream.stall()))
+                .flatMap(stream -> Stream.ofNullable(stream.progress().stall()))
                 .forEach(stall -> stalls.put(line, stall))));
         return stalls.entrySet().stream().map(one -> waiting(one.getKey(), one.getValue(), whyNoRoute));
     }
@@ -108,7 +108,8 @@ final class StreamSnapshots {
             case ROUTE ->
                 line.stream() instanceof EntryStream own ? whyNoRoute.apply(own) : other + " has not resumed it";
             case PREVIOUS_ROUTE -> "data from " + other + " are stuck on the previous route";
-            case DELIVERY -> "the data for " + other + " do not arrive";
+            case DELIVERY ->
+                "the route to " + other + " is too slow; a line or a relay's limits.relay-rate may be full";
             case SECOND_CIRCUIT ->
                 "acknowledgements wait behind unread data, and no second connection with " + other + " opens";
             case CONNECTING -> "the service has not accepted the connection";

@@ -110,6 +110,11 @@ public final class Leg implements AutoCloseable {
         return socket.getInputStream().buffered();
     }
 
+    /** Returns whether any bytes have been read from the network since the previous call. */
+    public boolean pollArrival() {
+        return socket.getInputStream().pollArrival();
+    }
+
     /** Returns whether this is one of the limited number of connections that currently read into a large buffer. */
     public boolean readsBulk() {
         return socket.getInputStream().isLarge();

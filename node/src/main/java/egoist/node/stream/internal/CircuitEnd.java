@@ -63,6 +63,9 @@ public final class CircuitEnd {
          */
         void inputReady();
 
+        /** Returns whether any bytes have arrived since the previous call, even if they complete no frame. */
+        boolean pollArrival();
+
         /** Closes the connection, which ends blocked reads and writes. */
         void close();
     }
@@ -263,6 +266,13 @@ public final class CircuitEnd {
         idleIfDone();
     }
 
+    /** Requests a stream on this idle circuit, and ends the request at once. */
+    void requestAndRelease(Output request, Output last) {
+        beginUse();
+        send(request);
+        release(last);
+    }
+
     private void idleIfDone() {
         if (inUse && attachment == null && lastSent && lastHeard && !closed) {
             inUse = false;
@@ -292,6 +302,11 @@ public final class CircuitEnd {
      * if the other node is on the deny list or silent.
      */
     void maintain(long now) {
+        // One frame can take longer than the timeout for silence if many circuits share a narrow line.
+        if (io.pollArrival() && attachment != null) {
+            heardNanos = now;
+            attachment.stream.keepAlive(attachment, false);
+        }
         // If the other node is on the deny list, a circuit with a stream is not closed here. The stream aborts itself
         // and needs the circuit to tell that node.
         boolean denied = (attachment == null && overlay.denies(peer))

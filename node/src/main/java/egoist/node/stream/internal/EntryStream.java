@@ -23,12 +23,6 @@ public final class EntryStream extends StreamEnd {
     /** The timeout for moving a stream to a faster route while its current route still works. */
     private static final long OPTIONAL_MOVE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /**
-     * How long the data of a client that has left wait for a service that does not read. Linux keeps the unsent data of a closed
-     * socket for about as long.
-     */
-    private static final long ABANDONED_NANOS = TimeUnit.MINUTES.toNanos(6);
-
     private static final String NO_ANSWER = "no answer";
 
     private final EntryStreams table;
@@ -36,6 +30,7 @@ public final class EntryStream extends StreamEnd {
     private final Request request;
     private final long beganNanos;
     private final PositionExchange exchange;
+    private final ClientDeparture departure = new ClientDeparture(this);
     private @Nullable RouteSearch search;
     private Purpose purpose = Purpose.OPEN;
     private long generation;
@@ -48,10 +43,6 @@ public final class EntryStream extends StreamEnd {
      */
     private long connectingUntilNanos;
 
-    /** Whether the client's socket no longer exists, although the client may have sent all its data. */
-    private boolean abandoned;
-
-    private boolean droppedBacklog;
     private volatile boolean endedByExit;
     private @Nullable Refusal refusal;
     private volatile String dialFailure = NO_ANSWER;
@@ -72,6 +63,13 @@ public final class EntryStream extends StreamEnd {
             @Nullable StreamRoute pinned) {
         public Request(GlobalId exit, int service, long number, boolean directOnly) {
             this(exit, service, number, directOnly ? Way.DIRECT : null);
+        }
+
+        /** Returns the frame that opens or resumes the stream. */
+        Output frame(FrameType type) {
+            ByteBuffer body = ByteBuffer.allocate(Short.BYTES + Long.BYTES);
+            return Output.of(
+                    type, body.putShort((short) service).putLong(number).array());
         }
 
         /** Returns whether relays are forbidden. */
@@ -142,31 +140,31 @@ public final class EntryStream extends StreamEnd {
     @Override
     @Nullable
     Stall stallOfOpening() {
-        if (overlay.nanos() - connectingUntilNanos < 0) {
-            return Stall.CONNECTING;
+        long now = overlay.nanos();
+        if (now - connectingUntilNanos < 0) {
+            return now - beganNanos > OPENING_NANOS ? Stall.CONNECTING : null;
         }
         return isStalled(OPENING_NANOS) ? Stall.ROUTE : null;
     }
 
     /** Records that the kernel has dropped the client's socket. The stream ends once the service has the client's data. */
     public void abandon() {
-        abandoned = true;
+        departure.abandon();
     }
 
     @Override
     boolean isHalfClosed() {
-        return abandoned || super.isHalfClosed();
+        return departure.isAbandoned() || super.isHalfClosed();
     }
 
-    private void endIfAbandoned(long now) {
-        if (!isWorking()) {
-            return;
-        }
-        if (abandoned && sending.hasEnded() && !progress.hasUndelivered() && overlay.keepsRequestOnReset(peer)) {
-            abort(Outcome.RESET);
-        } else if ((abandoned || isAborted()) && progress.silentNanos(now) > ABANDONED_NANOS) {
-            cut(Outcome.RESET);
-        }
+    @Override
+    boolean waitsForService() {
+        return gauge.isPeerReadBlocked();
+    }
+
+    @Override
+    void closedWithoutReset(StreamRoute route) {
+        table.notices().add(request, route);
     }
 
     /** Ends the stream as if its wait for a route had timed out. */
@@ -276,9 +274,7 @@ public final class EntryStream extends StreamEnd {
             candidate.receiveFrom(0);
             candidate.sendFrom(0);
         }
-        ByteBuffer body = ByteBuffer.allocate(Short.BYTES + Long.BYTES);
-        body.putShort((short) request.service()).putLong(request.number());
-        circuit.send(Output.of(hasOpened() ? FrameType.RESUME : FrameType.OPEN, body.array()));
+        circuit.send(request.frame(hasOpened() ? FrameType.RESUME : FrameType.OPEN));
         if (purpose == Purpose.ACKNOWLEDGE) {
             exchange.offer(circuit);
         }
@@ -476,7 +472,7 @@ public final class EntryStream extends StreamEnd {
     void detached(Attachment closed, boolean wasCurrent) {
         long now = overlay.nanos();
         connectingUntilNanos = now;
-        if (wasCurrent && !droppedBacklog && selector.isAllowed(peer, route())) {
+        if (wasCurrent && !departure.hasDroppedBacklog() && selector.isAllowed(peer, route())) {
             selector.broke(peer, closed.circuit.route());
         } else if (!closed.chosen && search != null) {
             dialFailure = atLimit ? dialFailure : "the connection broke";
@@ -492,31 +488,12 @@ public final class EntryStream extends StreamEnd {
     void maintain(long now) {
         super.maintain(now);
         exchange.tick(now);
-        endIfAbandoned(now);
-        dropBacklog(now);
+        departure.maintain(now);
         followLinks(now);
         if (!hasOpened() && now - beganNanos > OPEN_TIMEOUT_NANOS) {
             finish(refusal == null ? Outcome.UNREACHABLE : Outcome.REFUSED);
         }
         updateSearch(now);
-    }
-
-    /**
-     * Closes the circuit of a cancelled download. The route's buffers may hold megabytes that nobody will read. They
-     * would take bandwidth from the next transfer for seconds, and make its route look slow. If the reset is lost with
-     * the circuit, the stream recovers as usual and sends it again.
-     */
-    private void dropBacklog(long now) {
-        Attachment used = current;
-        boolean cancelled = isAborted() && resumable && used != null && used.circuit.hasSentLast();
-        if (used != null
-                && cancelled
-                && !droppedBacklog
-                && sending.acknowledged() >= sentBytes()
-                && gauge.isInboundQueued(now)) {
-            droppedBacklog = true;
-            used.circuit.close();
-        }
     }
 
     @Override

@@ -23,6 +23,7 @@ public final class EntryStreams {
     private final RouteSelector selector;
     private final CircuitPool pool;
     private final StreamSteering steering;
+    private final ResetNotices notices;
     private final Set<EntryStream> streams = new LinkedHashSet<>();
 
     public EntryStreams(Overlay overlay, StreamMemory memory) {
@@ -30,6 +31,7 @@ public final class EntryStreams {
         this.memory = memory;
         this.selector = new RouteSelector(overlay, ranking, this::moveAll);
         this.pool = new CircuitPool(overlay, selector);
+        this.notices = new ResetNotices(overlay, pool);
         this.steering = new StreamSteering(overlay, ranking, selector, pool);
     }
 
@@ -54,10 +56,10 @@ public final class EntryStreams {
         return streams.stream()
                 .filter(other ->
                         !other.peer.equals(by.exit()) || other.request().service() != by.service())
-                .filter(other -> other.displaceableNanos() > 0)
+                .filter(other -> other.progress.displaceableNanos() > 0)
                 .flatMap(other -> other.attachments.stream())
                 .filter(attachment -> attachment.circuit.route().relays().contains(relay))
-                .max(Comparator.comparingLong(attachment -> attachment.stream.displaceableNanos()))
+                .max(Comparator.comparingLong(attachment -> attachment.stream.progress.displaceableNanos()))
                 .orElse(null);
     }
 
@@ -67,6 +69,10 @@ public final class EntryStreams {
 
     RouteSelector selector() {
         return selector;
+    }
+
+    ResetNotices notices() {
+        return notices;
     }
 
     CircuitPool pool() {
@@ -81,6 +87,7 @@ public final class EntryStreams {
             selector.markInUse(stream.peer, now);
             stream.maintain(now);
         }
+        notices.maintain(now);
         steering.maintain(now);
         selector.maintain(pool, now);
     }

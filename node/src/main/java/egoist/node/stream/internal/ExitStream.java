@@ -21,10 +21,17 @@ public final class ExitStream extends StreamEnd {
      */
     private static final long PROBE_RELAYED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /**
+     * The tick at which a keep-alive tells the client's node that the service is slow to accept. That node would otherwise
+     * request the stream on further circuits.
+     */
+    private static final int ANNOUNCE_TICKS = 2;
+
     private final ExitStreams table;
     private final long number;
     private long incarnation;
     private long generation;
+    private int connectingTicks;
 
     private boolean probeDue;
     private long probeNanos;
@@ -75,6 +82,10 @@ public final class ExitStream extends StreamEnd {
 
     @Override
     boolean negotiate(Attachment from, FrameType type, ByteBuffer body) {
+        if (type == FrameType.RESET && body.hasRemaining() && from.inStart == Attachment.UNUSED) {
+            finish(Outcome.LOST); // see ResetNotices
+            return true;
+        }
         if (type != FrameType.START) {
             return false;
         }
@@ -115,6 +126,11 @@ public final class ExitStream extends StreamEnd {
     }
 
     @Override
+    boolean waitsForService() {
+        return receiving.isDelivering();
+    }
+
+    @Override
     @Nullable
     Stall stallOfOpening() {
         return progress.silentNanos(overlay.nanos()) > OPENING_NANOS ? Stall.CONNECTING : null;
@@ -136,6 +152,9 @@ public final class ExitStream extends StreamEnd {
     @Override
     void maintain(long now) {
         super.maintain(now);
+        if (!hasOpened() && current != null && ++connectingTicks == ANNOUNCE_TICKS) {
+            current.circuit.send(Output.of(FrameType.PING));
+        }
         if (isFinished() || current != null) {
             return;
         }

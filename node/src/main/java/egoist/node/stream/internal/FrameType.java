@@ -16,7 +16,7 @@ public enum FrameType {
     DATA,
     /** The sender's application has sent all its data. Takes one position in the stream, like TCP's FIN. */
     END,
-    /** The stream is aborted. A non-empty body means that the cause was the loss of the stream's route. */
+    /** The stream is aborted. A non-empty body means that the cause was the loss of the stream's route; see also {@link ResetNotices}. */
     RESET,
     /**
      * A keep-alive if the body is empty, otherwise a round-trip measurement. The receiver answers only if the circuit

@@ -14,8 +14,10 @@ public enum Outcome {
     REFUSED,
     /** No route to the service's node worked when the stream was opened. */
     UNREACHABLE,
-    /** The stream was half-closed and silent, and a stream to another service has taken its place at a limit. */
+    /** The stream had long been silent, and a stream to another service has taken its place at a limit. */
     DISPLACED,
+    /** The client had left, and the service did not read the rest of its data in time. */
+    ABANDONED,
     /** The rule that admitted the stream was removed. */
     RULE_GONE,
     /** The other node is no longer a member. */

@@ -6,7 +6,7 @@ public enum Stall {
     ROUTE,
     /** The stream has a new route, but earlier data can only come over the previous one, which is silent. */
     PREVIOUS_ROUTE,
-    /** The other node is heard, but the data for it do not arrive there. */
+    /** The other node is heard, but data to or from it take many seconds on their way. */
     DELIVERY,
     /** Acknowledgements are stuck behind data that the local application does not read, and no second circuit brings them. */
     SECOND_CIRCUIT,

@@ -32,9 +32,6 @@ public abstract class StreamEnd {
     /** The time after which a new stream is shown as waiting. */
     static final long OPENING_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** The silence after which a half-closed stream may have to give way at a limit. */
-    private static final long DISPLACEABLE_NANOS = TimeUnit.SECONDS.toNanos(2);
-
     private static final int MAX_ATTACHMENTS = 8;
 
     /** More than any window. An application that goes on writing without reading would never reach the reset. */
@@ -111,6 +108,12 @@ public abstract class StreamEnd {
 
     /** Returns what a stream that has not reached its service is waiting for, or null if the stream is still new. */
     abstract @Nullable Stall stallOfOpening();
+
+    /** Returns whether data for the service wait because the service does not read them. */
+    abstract boolean waitsForService();
+
+    /** Called after {@link #cut} has closed a circuit on that route, so that the other node does not know of the end. */
+    void closedWithoutReset(StreamRoute route) {}
 
     /** Removes the finished stream from the node's set of streams. */
     abstract void forget();
@@ -514,23 +517,12 @@ public abstract class StreamEnd {
         List<Attachment> blocked = progress.hasUndelivered() ? List.copyOf(attachments) : List.of();
         finish(reason);
         blocked.forEach(attachment -> attachment.circuit.close());
+        blocked.stream().findAny().ifPresent(attachment -> closedWithoutReset(attachment.circuit.route()));
     }
 
     /** Returns whether one direction has ended, or one application is gone. */
     boolean isHalfClosed() {
         return !sending.isOpen() || !receiving.isOpen();
-    }
-
-    /**
-     * Returns for how long the stream has been silent, if a stream to another service may take its place at a limit.
-     * Otherwise returns 0.
-     */
-    public long displaceableNanos() {
-        long now = overlay.nanos();
-        long silent = progress.silentNanos(now);
-        return silent >= DISPLACEABLE_NANOS && !isFinished() && isHalfClosed() && !progress.isInTransit(now)
-                ? silent
-                : 0;
     }
 
     /** Ends the stream without waiting for the peer. */
@@ -579,13 +571,8 @@ public abstract class StreamEnd {
         return hasOpened() && current != null && overlay.nanos() - heardNanos <= SILENCE_NANOS;
     }
 
-    /** Returns why the stream cannot go on, or null if it can. */
-    public @Nullable Stall stall() {
-        return switch (phase) {
-            case OPENING -> stallOfOpening();
-            case OPEN -> progress.stall(overlay.nanos());
-            case FINISHED, FAILED -> null;
-        };
+    public StreamProgress progress() {
+        return progress;
     }
 
     public Application application() {

@@ -36,6 +36,11 @@ final class ModelCircuit implements CircuitEnd.Io {
     }
 
     @Override
+    public boolean pollArrival() {
+        return socket.isTrickling();
+    }
+
+    @Override
     public void close() {
         socket.close();
     }

@@ -134,11 +134,12 @@ final class ModelNetwork {
                 movedNanos = now;
             } else if (now - movedNanos > TimeUnit.SECONDS.toNanos(10)) {
                 // In version 1, only the receiver can know.
-                boolean shown = from.stream.stall() != null || (!from.stream.resumable && to.stream.stall() != null);
+                boolean shown = from.stream.progress.stall() != null
+                        || (!from.stream.resumable && to.stream.progress.stall() != null);
                 assertTrue(
                         shown,
                         () -> "a stream stands still without a reason at " + now / 1e9 + " s; the other end has "
-                                + to.stream.stall());
+                                + to.stream.progress.stall());
             }
         }
     }

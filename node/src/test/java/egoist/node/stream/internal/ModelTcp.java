@@ -96,6 +96,16 @@ final class ModelTcp {
             return unsentBytes >= bufferBytes && !reset && !closed;
         }
 
+        /** Returns whether a packet for this end waits only for the path's rate. A real one would arrive bit by bit. */
+        boolean isTrickling() {
+            End sender = this == left ? right : left;
+            return !blackHoled
+                    && pathIsUp.getAsBoolean()
+                    && !sender.unsent.isEmpty()
+                    && sender.credit <= 0
+                    && unread.isEmpty();
+        }
+
         boolean isClosed() {
             return closed;
         }

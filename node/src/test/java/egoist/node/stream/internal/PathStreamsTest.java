@@ -172,10 +172,11 @@ class PathStreamsTest {
         network.run(60);
         assertEquals(before, List.of(pair.client.observed(), pair.service.observed()));
         assertEquals(
-                List.of(Stall.ROUTE, Stall.ROUTE), List.of(pair.atEntry.stream.stall(), pair.atExit.stream.stall()));
+                List.of(Stall.ROUTE, Stall.ROUTE),
+                List.of(pair.atEntry.stream.progress.stall(), pair.atExit.stream.progress.stall()));
         excluded.clear();
         awaitRoute(pair, UPPER, 15);
-        network.await("the first acknowledgement", 2, () -> pair.atEntry.stream.stall() == null);
+        network.await("the first acknowledgement", 2, () -> pair.atEntry.stream.progress.stall() == null);
     }
 
     /** The reset waits behind the client's upload, but the service's writes would fail on plain TCP. */

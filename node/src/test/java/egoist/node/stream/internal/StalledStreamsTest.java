@@ -14,7 +14,9 @@ import egoist.node.stream.internal.ModelNetwork.Pair;
 import egoist.node.stream.way.Way;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +40,7 @@ class StalledStreamsTest {
     }
 
     private static List<Stall> stalls(Pair pair) {
-        return Arrays.asList(pair.atEntry.stream.stall(), pair.atExit.stream.stall());
+        return Arrays.asList(pair.atEntry.stream.progress.stall(), pair.atExit.stream.progress.stall());
     }
 
     @ParameterizedTest
@@ -55,7 +57,7 @@ class StalledStreamsTest {
         ModelApp reader = byClient ? pair.service : pair.client;
         if (!(byClient && relayIsFull)) { // only the client's node is told of a refusal
             network.run(10);
-            assertEquals(Stall.SECOND_CIRCUIT, (byClient ? pair.atEntry : pair.atExit).stream.stall());
+            assertEquals(Stall.SECOND_CIRCUIT, (byClient ? pair.atEntry : pair.atExit).stream.progress.stall());
             network.run(10);
         }
         network.await("the pipeline", 6, () -> reader.observed().equals(WHOLE));
@@ -133,7 +135,7 @@ class StalledStreamsTest {
         }
         network.await("the end", 400, () -> pair.atEntry.outcome != null);
         network.await("the free circuit", 1, () -> network.entries.circuitsInUse() == 0);
-        network.await("a place at the exit", 15, () -> pair.atExit.stream.displaceableNanos() > 0);
+        network.await("the end at the exit", 2, () -> pair.atExit.outcome != null);
     }
 
     @ParameterizedTest
@@ -148,6 +150,7 @@ class StalledStreamsTest {
             hung.add(network.forward(REQUEST, HUNG, NEAR));
             network.run(5);
         }
+        assertEquals(4, network.relayed(NEAR), "a slow service costs no further circuits");
         network.connectSeconds = 0;
         List<Pair> others = new ArrayList<>();
         for (Pair victim : hung) {
@@ -163,19 +166,43 @@ class StalledStreamsTest {
         Pair refused = network.forward(SESSION, SESSION, NEAR);
         network.run(5);
         assertEquals(Outcome.UNREACHABLE, refused.atEntry.outcome);
+        network.maxRelayed++;
+        network.await("the end at the exit", 5, () -> hung.stream().allMatch(pair -> pair.atExit.outcome != null));
         others.addAll(List.of(session, slow));
         others.forEach(pair -> assertNull(pair.atEntry.outcome));
     }
 
     @Test
+    void anUploadThatIsNotReadForAMinuteMayGiveWayButAPausedDownloadMayNot() {
+        Pair upload = network.forward(BULK, HUNG.pausingReads(0, DAY), NEAR);
+        Pair download = network.forward(SESSION.pausingReads(0, DAY), BULK, NEAR);
+        for (boolean afterAMinute : List.of(false, true)) {
+            network.run(40);
+            for (ModelSocket end : List.of(upload.atEntry, upload.atExit, download.atEntry, download.atExit)) {
+                boolean uploads = end == upload.atEntry || end == upload.atExit;
+                assertEquals(uploads && afterAMinute, end.stream.progress.displaceableNanos() > 0);
+            }
+        }
+    }
+
+    /** Each frame takes 16 s. */
+    @Test
     void aDownloadThatWaitsForASlowRouteIsNotSilent() {
-        network.downRates.put(NEAR, 3000);
+        network.downRates.put(NEAR, 1000);
         Pair slow = network.forward(REQUEST, BULK, NEAR);
-        network.run(20);
+        network.run(5);
+        Attachment first = slow.atEntry.stream.current;
+        network.run(15);
+        Set<Stall> shown = new HashSet<>();
         for (int tick = 0; tick < 200; tick++) {
             network.run(0.25);
-            assertEquals(0, slow.atEntry.stream.displaceableNanos() + slow.atExit.stream.displaceableNanos());
+            assertEquals(List.of(first), slow.atEntry.stream.attachments);
+            shown.add(slow.atEntry.stream.progress.stall());
+            assertEquals(
+                    0,
+                    slow.atEntry.stream.progress.displaceableNanos() + slow.atExit.stream.progress.displaceableNanos());
         }
+        assertEquals(new HashSet<>(Arrays.asList(null, Stall.DELIVERY)), shown);
     }
 
     /** The client has sent all its data, so only the exit is short of acknowledgements, and the entry cannot hear that. */

@@ -20,6 +20,7 @@ public final class ReadAhead extends InputStream {
     private final InputStream in;
     private final Semaphore largeBuffers;
     private final AtomicBoolean hasPermit = new AtomicBoolean();
+    private final AtomicBoolean arrived = new AtomicBoolean();
     private volatile boolean closed;
     private byte[] buffer = new byte[SMALL];
     private int at;
@@ -40,9 +41,9 @@ public final class ReadAhead extends InputStream {
     public int read(byte[] into, int offset, int length) throws IOException {
         if (at == end) {
             if (length >= buffer.length) {
-                return in.read(into, offset, length);
+                return receive(into, offset, length);
             }
-            int read = in.read(buffer, 0, buffer.length);
+            int read = receive(buffer, 0, buffer.length);
             if (read < 0) {
                 return -1;
             }
@@ -56,6 +57,17 @@ public final class ReadAhead extends InputStream {
             fit();
         }
         return given;
+    }
+
+    private int receive(byte[] into, int offset, int length) throws IOException {
+        int read = in.read(into, offset, length);
+        arrived.setRelease(true);
+        return read;
+    }
+
+    /** Returns whether a read from the network has returned since the previous call. Any thread may call it. */
+    public boolean pollArrival() {
+        return arrived.getAndSet(false);
     }
 
     /**
