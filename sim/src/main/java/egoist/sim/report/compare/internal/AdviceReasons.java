@@ -126,7 +126,8 @@ final class AdviceReasons {
     }
 
     private String compared(AdviceRow row, AdviceRow other, String beforeGain) {
-        return (row.gainOver(other) < 0 ? "" : beforeGain) + row.lengthAgainst(other) + " than those of " + name(other);
+        return (row.gainOver(other) < AdviceRow.LEAST_SHOWN ? "" : beforeGain) + row.lengthAgainst(other)
+                + " than those of " + name(other);
     }
 
     private String moreSeeds(AdviceRow row) {

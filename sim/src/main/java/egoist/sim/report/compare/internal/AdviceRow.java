@@ -20,6 +20,9 @@ record AdviceRow(Treatment treatment, List<ResultRows.Run> runs, String entry, S
     static final Comparator<AdviceRow> BEST_FIRST =
             Comparator.comparingDouble(AdviceRow::missing).thenComparingDouble(AdviceRow::pathCost);
 
+    /** The smallest share that {@link #percent} shows as a number. */
+    static final double LEAST_SHOWN = 0.0005;
+
     double mean(ResultColumn figure) {
         return runs.stream().mapToDouble(run -> run.value(figure)).average().orElse(Double.NaN);
     }
@@ -47,7 +50,7 @@ record AdviceRow(Treatment treatment, List<ResultRows.Run> runs, String entry, S
 
     /** A share above 0 is never shown as 0. */
     static String percent(double share) {
-        return share > 0 && share < 0.0005 ? "under 0.1 %" : Numbers.fixed(100 * share, 1) + " %";
+        return share > 0 && share < LEAST_SHOWN ? "under 0.1 %" : Numbers.fixed(100 * share, 1) + " %";
     }
 
     /** Returns whether the manual recommends its policy for nodes, because it avoids hubs, and so loses few paths in a crash. */

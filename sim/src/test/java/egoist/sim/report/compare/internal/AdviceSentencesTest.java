@@ -88,6 +88,14 @@ class AdviceSentencesTest {
         return new AdviceText(advice, List.of(mesh), JsonMapper.shared().readTree(facts));
     }
 
+    @Test
+    void aTinyGainIsStatedInPlainWords() {
+        Advice advice = new Advice(
+                row("today", 1000, 0, 0, 4, ""), Optional.empty(), true, List.of(row("near", 999.9, 0, 0, 4, "")));
+        String said = String.join(" ", new AdviceReasons(advice, List.of()).sentences());
+        assertTrue(said.contains("its paths are under 0.1 % shorter than those of today"), said);
+    }
+
     private static Map<String, Shown> table(AdviceText text) {
         Map<String, Shown> rows = new HashMap<>();
         text.table(80).lines().skip(2).filter(line -> !line.isBlank()).forEach(line -> {
