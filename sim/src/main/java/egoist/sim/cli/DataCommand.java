@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,9 +108,7 @@ final class DataCommand implements Callable<Integer> {
         try {
             DataFile data = DataFile.of(file);
             if (holds != null || (settings.isEmpty() && OtherTable.of(data) == OtherTable.SESSIONS && out == null)) {
-                FileSummary summary = records(holds == null ? Holds.sessions : holds);
-                Terminal.say(print, summary.line());
-                summary.understood().warnings().forEach(warning -> Terminal.say(print, "warning: " + warning));
+                records(holds == null ? Holds.sessions : holds).forEach(line -> Terminal.say(print, line));
                 print.flush();
                 return ExitCodes.OK;
             }
@@ -132,7 +131,7 @@ final class DataCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    private FileSummary records(Holds what) {
+    private List<String> records(Holds what) {
         if (out != null || bandwidth) {
             throw new ParameterException(spec.commandLine(), "--holds cannot be combined with --out or --bandwidth");
         }
@@ -140,11 +139,22 @@ final class DataCommand implements Callable<Integer> {
         values.put("file", file.toString());
         ScenarioRegistries registries = ScenarioRegistries.standard();
         return switch (what) {
-            case stakes -> ((Stakes) registries.preferences().get("stake").create(values)).summary();
-            case links -> ((LinksFromFile) registries.policies().get("wirings").create(values)).summary();
+            case stakes -> lines(((Stakes) registries.preferences().get("stake").create(values)).summary(), List.of());
+            case links -> {
+                LinksFromFile links =
+                        (LinksFromFile) registries.policies().get("wirings").create(values);
+                yield lines(links.summary(), links.preview());
+            }
             case sessions ->
-                registries.churns().get("trace").create(values).data().get(0);
+                lines(registries.churns().get("trace").create(values).data().get(0), List.of());
         };
+    }
+
+    private static List<String> lines(FileSummary summary, List<String> preview) {
+        List<String> lines = new ArrayList<>(List.of(summary.line()));
+        lines.addAll(preview);
+        summary.understood().warnings().forEach(warning -> lines.add("warning: " + warning));
+        return lines;
     }
 
     private static void odd(Measurements network, PrintWriter print) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -17,13 +18,16 @@ import java.util.stream.Stream;
 
 /** Splits a file that may be an {@link AdjacencyList} into its titles and its lines, each with a node and its neighbours. */
 final class AdjacencyLines {
+    static final Pattern IN_BRACKETS = Pattern.compile("\\[.*]|\\{.*}");
+
     private static final int MAX_TITLES = 3;
     private static final String SEPARATORS = "\t;,";
     private static final Pattern LABELLED = Pattern.compile("(.+?)\\s*+:(?=\\s|$)\\s*+\\[?(.*?)]?");
     private static final Pattern HEADER = Pattern.compile("(?i)(\\w++[\\s,;:]++(neighbou?rs|peers|links)"
             + "|(node|peer)([ _]?id)?([\\s,;]++(neighbou?r|peer)[ _]?\\d++)++)[\\s,;]*+");
 
-    private static final Pattern NUMBERED_HEADING = Pattern.compile("(?i)(neighbou?r|peer)[ _]?\\d++");
+    private static final Pattern NEIGHBOUR_HEADING =
+            Pattern.compile("(?i)(neighbou?r|peer)s?[ _]?(\\d++|ids?)?|links|connections|to|target");
     private static final Pattern FIRST_HEADING =
             Pattern.compile("(?i)(node|peer|host)?[ _]?(id|name|index)?|from|source|src");
 
@@ -35,7 +39,8 @@ final class AdjacencyLines {
     private static final Pattern AFTER_NODE = Pattern.compile("[\\s:]++");
     private static final Pattern QUOTED = Pattern.compile("^'(.+)'$");
 
-    private static final Pattern COMMENT = Pattern.compile("(?m)(^|\\s)#.*|^(%|```|sep=).*");
+    /** A line such as {@code a,b;c;d}, in which the only comma ends the node and semicolons belong to one cell. */
+    private static final Pattern ONE_COMMA = Pattern.compile("[^\t;,]*+(,(?! )[^\t,]*+)?");
 
     /** @param isLabelled whether a colon separates the node from its neighbours */
     record Line(String place, String node, List<String> neighbours, boolean isLabelled) {
@@ -52,7 +57,11 @@ final class AdjacencyLines {
     final List<Line> lines = new ArrayList<>();
     final List<Line> titles = new ArrayList<>();
     final Set<String> owners = new HashSet<>();
-    private final char separator;
+    final char separator;
+    final HashNames hashNames;
+
+    /** Why the cells may not be the names of the nodes, as the message of a refusal. */
+    Optional<String> doubt = Optional.empty();
 
     /** Whether a line may be a header, as "Overlay links" may, and whether it surely is one. */
     boolean mayHaveHeader;
@@ -62,22 +71,23 @@ final class AdjacencyLines {
 
     AdjacencyLines(DataFile file) {
         this.file = file;
-        // Spaces separate names only if nothing else does.
-        String data =
-                COMMENT.matcher(withoutHeader(file.beginning())).replaceAll("").replaceAll("\"[^\"\\n]*+\"", "");
+        this.hashNames = new HashNames(file);
+        // The header that a refusal advises has a comma, whatever separates the names below it.
+        List<String> data = file.beginning()
+                .lines()
+                .map(hashNames::withoutComment)
+                .filter(line -> !isHeader(line))
+                .map(line -> line.replaceAll("\"[^\"]*+\"", ""))
+                .toList();
         ToLongFunction<Integer> uses =
-                mark -> data.lines().filter(line -> line.indexOf(mark) >= 0).count();
+                mark -> data.stream().filter(line -> line.indexOf(mark) >= 0).count();
         long most = SEPARATORS.chars().boxed().mapToLong(uses).max().orElseThrow();
-        this.separator = (char) SEPARATORS
+        // Spaces separate names only if nothing else does.
+        this.separator = (char) (data.stream().allMatch(ONE_COMMA.asMatchPredicate()) ? "," : SEPARATORS)
                 .chars()
                 .filter(mark -> most > 0 && 2 * uses.applyAsLong(mark) > most)
                 .findFirst()
                 .orElse(' ');
-    }
-
-    /** The header that a refusal advises has a comma, whatever separates the names below it. */
-    private static String withoutHeader(String text) {
-        return text.lines().filter(line -> !isHeader(line)).collect(Collectors.joining("\n"));
     }
 
     private static boolean isHeader(String line) {
@@ -85,37 +95,52 @@ final class AdjacencyLines {
     }
 
     /**
-     * Returns whether a header has numbered neighbours among other columns, as in {@code node,peer1,peer2,country}. Reading
+     * Returns whether a header has neighbours among other columns, as in {@code node,neighbours,country}. Reading
      * every cell after the first as a neighbour would then invent links.
      */
     static boolean hasMixedHeader(DataFile file) {
-        Predicate<String> numbered = NUMBERED_HEADING.asMatchPredicate();
+        Predicate<String> neighbours = NEIGHBOUR_HEADING.asMatchPredicate();
         return file.beginning()
                 .lines()
                 .limit(MAX_TITLES)
-                .map(line -> List.of(line.replace("\"", "").strip().split("[\\s,;]++")))
-                .anyMatch(cells -> cells.stream().filter(numbered).count() > 1
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> Stream.of(
+                                line.replace("\"", "").strip().split(line.matches(".*[\t,;].*") ? "[\t,;]++" : " ++"))
+                        .map(String::strip)
+                        .toList())
+                .anyMatch(cells -> cells.stream().skip(1).anyMatch(neighbours)
                         && cells.stream()
                                 .anyMatch(cell -> !cell.isEmpty()
                                         && FIRST_HEADING.matcher(cell).matches())
-                        && !cells.stream().skip(1).allMatch(numbered));
+                        && !cells.stream().skip(1).allMatch(neighbours));
     }
 
     /**
      * Reads a file that is not JSON.
      *
-     * @param given whether the user has said that it is an adjacency list
+     * @param marked whether a setting or a header says that it is an adjacency list
+     * @param given whether the setting does
      * @return false if the lines were given up as those of an edge list
      */
-    boolean parseText(boolean given) {
-        if (!parse(!given)) {
+    boolean parseText(boolean marked, boolean given) {
+        if (!parse(!marked)) {
             return false;
         }
         removeTitles();
-        if (given) {
+        if (given && hasJoinedFirstCells()) {
             splitFirstCells();
         }
-        splitCells();
+        splitLists();
+        doubt = hashNames
+                .doubt(lines.stream()
+                        .flatMap(Line::names)
+                        .filter(name -> !MissingValues.contains(name))
+                        .collect(Collectors.toSet()))
+                .or(() -> NameChecks.openBracket(this))
+                .or(() -> NameChecks.secondSeparator(this))
+                .or(() -> NameChecks.twoWords(this))
+                .or(() -> AdjacencyList.isOfNetworkX(file) ? NameChecks.withoutLine(this) : Optional.empty());
+        cleanCells();
         return true;
     }
 
@@ -123,7 +148,7 @@ final class AdjacencyLines {
     private boolean parse(boolean distinct) {
         try (FieldLines input = new FieldLines(file)) {
             while (input.next()) {
-                String text = COMMENT.matcher(input.text()).replaceFirst("").strip();
+                String text = hashNames.withoutComment(input.text()).strip();
                 if (lines.size() < MAX_TITLES && isHeader(text)) {
                     lines.clear();
                     owners.clear();
@@ -227,36 +252,47 @@ final class AdjacencyLines {
         return lines.stream().skip(at + 1L).flatMap(Line::names).anyMatch(wanted::contains);
     }
 
-    /** Splits the first cells of lines such as {@code a b,c} and {@code a:b,c}, if no other cell looks like them. */
-    private void splitFirstCells() {
+    /** Returns whether all lines are like {@code a b,c} or {@code a:b,c}, and no other cell looks like the first. */
+    boolean hasJoinedFirstCells() {
         Predicate<String> joined = AFTER_NODE.asPredicate();
-        if (lines.stream().allMatch(line -> line.neighbours.isEmpty() || (!line.isLabelled && joined.test(line.node)))
+        return lines.stream()
+                        .allMatch(line -> line.neighbours.isEmpty() || (!line.isLabelled && joined.test(line.node)))
                 && lines.stream().flatMap(line -> line.neighbours.stream()).noneMatch(joined)
-                && lines.stream().anyMatch(line -> !line.neighbours.isEmpty())) {
-            List<Line> before = List.copyOf(lines);
-            lines.clear();
-            owners.clear();
-            for (Line line : before) {
-                List<String> first = AFTER_NODE.splitAsStream(line.node).toList();
-                add(new Line(line.place, first.get(0), List.of(), false)
-                        .with(Stream.concat(first.stream().skip(1), line.neighbours.stream())));
-            }
+                && lines.stream().anyMatch(line -> !line.neighbours.isEmpty());
+    }
+
+    private void splitFirstCells() {
+        List<Line> before = List.copyOf(lines);
+        lines.clear();
+        owners.clear();
+        for (Line line : before) {
+            List<String> first = AFTER_NODE.splitAsStream(line.node).toList();
+            add(new Line(line.place, first.get(0), List.of(), false)
+                    .with(Stream.concat(first.stream().skip(1), line.neighbours.stream())));
         }
     }
 
-    /** Splits the cells that list several nodes, and removes the marks with which short rows are padded. */
-    private void splitCells() {
+    /** Splits the cells of a file in which one cell lists all neighbours, perhaps in the brackets of Python or PostgreSQL. */
+    private void splitLists() {
         if (isOneCellEach() && owners.stream().noneMatch(PUNCTUATION.asPredicate())) {
+            boolean named = owners.stream().anyMatch(IN_BRACKETS.asMatchPredicate());
             replaceCells(cell -> PUNCTUATION.splitAsStream(
-                    cell.startsWith("[") && cell.endsWith("]") ? cell.substring(1, cell.length() - 1) : cell));
+                    !named && IN_BRACKETS.matcher(cell).matches() ? cell.substring(1, cell.length() - 1) : cell));
         }
         // A cell such as "New York" may as well be one node that has no line of its own.
         boolean lists = isOneCellEach()
                 && owners.stream().noneMatch(SPACES.asPredicate())
                 && 4 * neighbours().filter(SPACES.asPredicate()).count()
                         > neighbours().count();
-        replaceCells(cell ->
-                lists || (!owners.contains(cell) && SPACES.splitAsStream(cell).allMatch(owners::contains))
+        if (lists) {
+            replaceCells(SPACES::splitAsStream);
+        }
+    }
+
+    /** Splits the remaining cells that list known nodes, and removes quotes and the marks with which rows are padded. */
+    private void cleanCells() {
+        replaceCells(
+                cell -> !owners.contains(cell) && SPACES.splitAsStream(cell).allMatch(owners::contains)
                         ? SPACES.splitAsStream(cell)
                         : Stream.of(cell));
         replaceCells(cell -> owners.contains(cell)

@@ -5,6 +5,7 @@ import egoist.sim.data.LinkFile.Ends;
 import egoist.sim.data.internal.Numbers;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,6 +36,16 @@ final class AdjacencyList {
                 : !new MarkdownFormat().recognises(file) && !AdjacencyLines.hasMixedHeader(file);
     }
 
+    /** Returns why a file that {@link #canRead} would be refused even if it were marked as an adjacency list. */
+    static Optional<String> doubt(DataFile file) {
+        AdjacencyLines parsed = new AdjacencyLines(file);
+        return !Records.isJson(file) && parsed.parseText(true, false) ? parsed.doubt : Optional.empty();
+    }
+
+    static boolean isOfNetworkX(DataFile file) {
+        return NETWORKX.matcher(file.beginning()).lookingAt();
+    }
+
     /** Returns null unless the file is an adjacency list, by its contents or by the setting {@code format}. */
     static @Nullable LinkFile read(DataFile file, Selection selection) {
         boolean given = FORMAT.equals(selection.format());
@@ -43,19 +54,19 @@ final class AdjacencyList {
             if (AdjacencyLines.hasMixedHeader(file)) {
                 throw DataException.in(
                         file.path(),
-                        "an adjacency list has the node in its first column, and only neighbours in the others; reorder or remove the columns");
+                        "an adjacency list has the node in its first column, and only neighbours in the others; reorder or remove the columns, or start a title with '# '");
             }
         } else if (selection.format() != null || selection.sheet() != null || selection.namesColumns()) {
             return null;
         }
         AdjacencyList list = new AdjacencyList(file);
-        boolean split = Records.isJson(file) ? list.parsed.parseJson() : list.parsed.parseText(given);
+        boolean split = Records.isJson(file) ? list.parsed.parseJson() : list.parsed.parseText(given, given);
         return given || (split && list.isUnmistakable()) ? list.links() : null;
     }
 
     /** Returns whether the lines cannot be single links with weights, or a table with a title or header. */
     private boolean isUnmistakable() {
-        if (NETWORKX.matcher(file.beginning()).lookingAt() && !file.beginning().contains("{")) {
+        if (isOfNetworkX(file)) {
             return true;
         }
         Set<String> listed = parsed.neighbours().collect(Collectors.toSet());
@@ -96,11 +107,15 @@ final class AdjacencyList {
     }
 
     private LinkFile links() {
+        if (parsed.doubt.isPresent()) {
+            throw new DataException(parsed.doubt.get());
+        }
         List<Ends> links = parsed.lines.stream()
                 .flatMap(line -> line.neighbours().stream().map(to -> new Ends(line.place(), line.node(), to, false)))
                 .toList();
         LinkFile read = LinkFile.ofOneOverlay(file, links, Numbers.AUTO, FORMAT);
-        Understood summary = read.understood();
+        Understood summary =
+                parsed.hashNames.warning().map(read.understood()::warned).orElse(read.understood());
         if (!parsed.titles.isEmpty()) {
             summary = summary.withChoices(summary.choices()
                     .withLeftOut(List.of(parsed.titles.size() + " with a title or header"), List.of()));

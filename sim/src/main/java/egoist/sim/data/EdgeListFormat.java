@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -56,12 +57,20 @@ final class EdgeListFormat implements Form {
         return new GraphReader(file, wanted, false).orWeight().read(name(), visitor -> parse(file, visitor));
     }
 
-    /** The file does not say whether its graph is directed. {@link Topology} decides that from the links. */
-    static void parse(DataFile file, GraphVisitor visitor) {
+    /**
+     * The file does not say whether its graph is directed. {@link Topology} decides that from the links.
+     *
+     * @return the place of a skipped line that may be a link of a node such as {@code #a}
+     */
+    static Optional<String> parse(DataFile file, GraphVisitor visitor) {
+        Map<String, String> skipped = new LinkedHashMap<>();
         Set<String> nodes = new HashSet<>();
         try (FieldLines lines = new FieldLines(file)) {
             while (lines.next()) {
                 if (lines.text().startsWith("#")) {
+                    if (lines.text().endsWith("}")) {
+                        skipped.putIfAbsent(lines.field(0), lines.place());
+                    }
                     continue;
                 }
                 Matcher edge = EDGE.matcher(lines.text());
@@ -74,6 +83,8 @@ final class EdgeListFormat implements Form {
                 visitor.edge(ends.get(0), ends.get(1), true, attributes(edge.group(2)));
             }
         }
+        skipped.keySet().removeIf(word -> !HashNames.mayBeNode(word, nodes::contains));
+        return skipped.values().stream().findFirst();
     }
 
     private static List<String> ends(String text) {

@@ -9,7 +9,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /**
  * The links between peers in a file, without costs. The file is a table with one row for each link, such as a run's
@@ -38,6 +40,8 @@ public record LinkFile(
 
     static final long BYTES_PER_LINK = 320;
 
+    private static final int PREVIEW_ITEMS = 6;
+
     /**
      * The two ends of a link.
      *
@@ -56,10 +60,12 @@ public record LinkFile(
     }
 
     /**
+     * Reads a file for which the user can give no settings.
+     *
      * @throws DataException if the file is malformed or has no links
      */
     public static LinkFile read(Path path) {
-        return read(path, Selection.AUTO);
+        return read(path, Selection.AUTO, false, true);
     }
 
     /**
@@ -68,10 +74,22 @@ public record LinkFile(
      * @throws DataException if the file is malformed or has no links
      */
     public static LinkFile read(Path path, Selection selection) {
+        return read(path, selection, true, true);
+    }
+
+    /** Reads links that will all be used in both directions, so that a table's undirected links need no reverse. */
+    public static LinkFile readTwoWay(Path path, Selection selection) {
+        return read(path, selection, true, false);
+    }
+
+    private static LinkFile read(Path path, Selection selection, boolean hasSettings, boolean reverses) {
         DataFile file = Records.open(path, selection);
         LinkFile graph = LinkGraph.read(file, selection);
+        if (graph == null && !selection.namesColumns()) {
+            NeighbourBlocks.reject(file);
+        }
         graph = graph != null ? graph : AdjacencyList.read(file, selection);
-        LinkFile read = graph != null ? graph : LinkTable.read(file, selection);
+        LinkFile read = graph != null ? graph : LinkTable.read(file, selection, hasSettings, reverses);
         if (read.links.isEmpty()) {
             throw DataException.in(path, "has no links");
         }
@@ -92,6 +110,24 @@ public record LinkFile(
     /** Describes how the file was read. */
     public FileSummary summary() {
         return new FileSummary(file, understood);
+    }
+
+    /** Returns a line with the first nodes and one with the first links, in which a user can spot a misreading. */
+    public List<String> preview() {
+        List<Ends> first = links.values().iterator().next();
+        Stream<String> nodes =
+                first.stream().flatMap(link -> Stream.of(link.from, link.to)).distinct();
+        return List.of(
+                "first nodes: " + some(nodes.map(LinkFile::quoted)),
+                "first links: " + some(first.stream().map(link -> quoted(link.from) + " -> " + quoted(link.to))));
+    }
+
+    private static String some(Stream<String> items) {
+        return items.limit(PREVIEW_ITEMS).collect(Collectors.joining(", "));
+    }
+
+    private static String quoted(String name) {
+        return "'" + Messages.excerpt(name) + "'";
     }
 
     static Understood understood(Map<List<String>, List<Ends>> links) {

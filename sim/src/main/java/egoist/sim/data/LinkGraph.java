@@ -38,7 +38,10 @@ final class LinkGraph implements GraphVisitor {
         } else if ("gml".equals(format)) {
             GmlParser.parse(file, graph);
         } else if ("edgelist".equals(format) && !selection.namesColumns()) {
-            EdgeListFormat.parse(file, graph);
+            EdgeListFormat.parse(file, graph).ifPresent(place -> {
+                throw new DataException(place + ": the first word " + HashNames.UNCLEAR
+                        + "; write the graph as GraphML, or put a space after the # of a comment");
+            });
         } else if ("json".equals(format) && isNodeLink(file, selection)) {
             JsonInput input = new JsonInput(file);
             NodeLinkJson.parse(input, JsonInput.members(input.outline()), graph);

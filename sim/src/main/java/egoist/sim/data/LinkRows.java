@@ -1,5 +1,8 @@
 package egoist.sim.data;
 
+import static egoist.sim.data.AdjacencyLines.IN_BRACKETS;
+import static egoist.sim.data.NameChecks.BETWEEN_NAMES;
+
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -10,16 +13,13 @@ import java.util.stream.Stream;
  * further fields, and would then lose most of its links.
  */
 final class LinkRows {
-    /** The advice for a file that may be an adjacency list. The links of a real overlay have no settings, only a header. */
-    static final String AS_ADJACENCY_LIST =
-            "if each line lists a node and its neighbours, set 'format: adjacency' or use the header 'node,neighbours'";
-
     private static final Pattern ZERO_OR_ONE = Pattern.compile("[01](\\.0+(e\\+00)?)?");
-    private static final Pattern BETWEEN_NAMES = Pattern.compile("[\\s,;|]++");
     private static final Set<String> ATTRIBUTES = Set.of("weight", "cost", "degree", "length", "age");
 
     /** An adjacency list has one line for each node, but a crawl may have visited a few nodes twice. */
     private static final double MIN_DISTINCT_OWNERS = 0.8;
+
+    private static final int MAX_ATTRIBUTES = 3;
 
     private final Records table;
     private final EndColumns ends;
@@ -47,29 +47,30 @@ final class LinkRows {
         return !found.isEmpty() ? unused.describe(found) : hasListsInCells() ? "a cell may list several nodes" : "";
     }
 
-    /** Returns what the user can do about {@link #doubt}. It names no columns to read if that would drop most nodes. */
-    String advice(boolean mayBeAdjacencyList) {
+    /** Adds what the user can do to a message about {@link #doubt}. It names no columns that would drop most nodes. */
+    String advised(String problem, LinkAdvice advice) {
         if (isMatrix()) {
-            return "write one link in each row, as from,to";
+            return problem + "; write one link in each row, as from,to";
         }
-        boolean sideBySide = headed && unused.all().stream().map(unused::title).anyMatch(unused.title(owner)::equals);
-        boolean listed = mayBeAdjacencyList && !sideBySide && alike().equals(unused.all());
-        if (listed && unused.filled(neighbour) != unused.filled(owner)) {
-            return AS_ADJACENCY_LIST;
-        }
-        return (listed ? AS_ADJACENCY_LIST : "if a row has several links, write each in a row of its own")
-                + "; if each row is one link, "
-                + asSingleLinks();
+        String single = "; if each row is one link, " + asSingleLinks(advice.hasSettings());
+        return mayBeAdjacencyList() && AdjacencyList.canRead(advice.file())
+                ? advice.asAdjacencyList(problem, unused.filled(neighbour) == unused.filled(owner) ? single : "")
+                : problem + "; if a row has several links, write each in a row of its own" + single;
     }
 
-    private String asSingleLinks() {
+    boolean mayBeAdjacencyList() {
+        boolean sideBySide = headed && unused.all().stream().map(unused::title).anyMatch(unused.title(owner)::equals);
+        return !sideBySide && alike().equals(unused.all());
+    }
+
+    private String asSingleLinks(boolean hasSettings) {
         if (hasListsInCells()) {
             return headed ? "write its names without spaces and commas" : "use the header 'from,to'";
         }
         boolean unknownHeader = table.hasHeader()
                 ? !headed
                 : table.isNumberedHeader(table.preview().get(0));
-        return dropsMost() || isOwners(0) || unknownHeader
+        return !hasSettings || dropsMost() || isOwners(0) || unknownHeader
                 ? "remove all columns but its two ends"
                 : "set " + ends.settings();
     }
@@ -114,11 +115,15 @@ final class LinkRows {
     /** Returns whether a first column that was taken for row numbers or ids may be the nodes that own the links. */
     private boolean isOwners(int index) {
         Column first = table.columns().get(0);
+        // In a sparse crawl, few neighbours have a line. Read as links, its rows are then too few to connect their
+        // ends.
+        boolean scattered = unused.nodeCount() > unused.filled(owner) + 1;
         return index == 0
                 && !headed
                 && !ends.all().contains(first)
                 && first.distinct().size() >= MIN_DISTINCT_OWNERS * first.cells.size()
-                && (table.hasHeader() ? unused.hasKnownNodes(0) : unused.resemblesNodes(0));
+                && ((table.hasHeader() && unused.hasKnownNodes(0))
+                        || ((!table.hasHeader() || scattered) && unused.resemblesNodes(0)));
     }
 
     /** An incomplete crawl names many nodes only once, so a column counts even if its nodes occur in no other. */
@@ -135,7 +140,9 @@ final class LinkRows {
         }
         boolean varied = 2 * unused.distinct(index).size()
                 >= Math.min(unused.filled(index), unused.distinct(neighbour).size());
-        return unused.isInRange(index) && (varied || hasRowForEachNode());
+        // Sorted neighbours can be far larger than the first ones, but a link rarely has this many unnamed attributes.
+        boolean wide = hasRowForEachNode() && unused.all().size() > MAX_ATTRIBUTES;
+        return (wide || unused.isInRange(index)) && (varied || hasRowForEachNode());
     }
 
     private boolean isAttribute(int index) {
@@ -149,9 +156,19 @@ final class LinkRows {
 
     private boolean hasListsInCells() {
         Set<String> owners = unused.distinct(owner);
+        if (unused.mostly(neighbour, IN_BRACKETS.asMatchPredicate())) {
+            return owners.stream().noneMatch(IN_BRACKETS.asMatchPredicate());
+        }
+        // In lines such as "a b,c" or "a,b c,kubo", the first cell holds the node and a neighbour.
+        if (!headed && hasRowForEachNode() && unused.mostly(owner, BETWEEN_NAMES.asPredicate())) {
+            return unused.count(neighbour, owners::contains) == 0
+                    && (table.file().dialect().separator() == ' '
+                            || unused.count(neighbour, BETWEEN_NAMES.asPredicate()) == 0);
+        }
+        // A heading in the plural, such as "neighbours", suggests lists even if none of their nodes has a row.
         return owners.stream().noneMatch(BETWEEN_NAMES.asPredicate())
                 && 4 * unused.count(neighbour, BETWEEN_NAMES.asPredicate()) > unused.filled(neighbour)
-                && ((!headed && hasRowForEachNode())
+                && (((!headed || unused.title(neighbour).matches("(?i).*(rs|ids)")) && hasRowForEachNode())
                         || unused.distinct(neighbour).stream()
                                 .filter(BETWEEN_NAMES.asPredicate())
                                 .flatMap(cell -> Stream.of(BETWEEN_NAMES.split(cell, -1)))

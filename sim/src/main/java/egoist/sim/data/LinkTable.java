@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -30,11 +31,20 @@ final class LinkTable {
 
     private static final Pattern JSON_LIST = Pattern.compile("\"(\\w++)\"\\s*+:\\s*+\\[\\s*+[\"\\d]");
 
+    /** The first lines with which Matrix Market, KONECT and SNAP declare that all links are undirected. */
+    private static final Pattern UNDIRECTED =
+            Pattern.compile("(?i)%%MatrixMarket.*(symmetric|hermitian)|% *+sym\\b|# Undirected graph");
+
     private LinkTable() {}
 
-    static LinkFile read(DataFile file, Selection selection) {
+    /** @param reverses whether to add the reverse of each link that the file declares undirected */
+    static LinkFile read(DataFile file, Selection selection, boolean hasSettings, boolean reverses) {
+        LinkAdvice advice = new LinkAdvice(file, hasSettings);
         return Records.read(
-                file, selection, cells -> isHeader(cells, selection), table -> read(file, table, selection));
+                file,
+                selection,
+                cells -> isHeader(cells, selection),
+                table -> read(advice, table, selection, reverses));
     }
 
     static boolean isHeader(List<String> cells, Selection selection) {
@@ -44,11 +54,11 @@ final class LinkTable {
                 || EndRole.namesBothEnds(cells, 0);
     }
 
-    private static LinkFile read(DataFile file, Records table, Selection selection) {
+    private static LinkFile read(LinkAdvice advice, Records table, Selection selection, boolean reverses) {
         if (table.preview().isEmpty()) {
             throw DataException.in(table.file().path(), "has no links");
         }
-        EndColumns ends = checkedEnds(file, table, selection);
+        EndColumns ends = checkedEnds(advice, table, selection);
         List<String> titles = AxisColumns.distinct(table.titles(), "");
         boolean ofRun = titles.containsAll(OF_RUN);
         List<String> axes = titles.stream()
@@ -62,8 +72,12 @@ final class LinkTable {
         int back = Table.column(titles, "back_cost");
         int receiver = ends.to().get(0).index;
         Map<List<String>, List<Ends>> links = new LinkedHashMap<>();
+        boolean allUndirected = UNDIRECTED.matcher(table.file().beginning()).lookingAt();
+        // Gephi gives the type of each link.
+        int type = Table.column(titles, "type");
+        Set<Ends> undirected = new HashSet<>();
         long[] count = {0};
-        table.forEach(ends.from().get(0).index, row -> table.cells(receiver).contains(row.text(0)), row -> {
+        table.forEach(ends.from().get(0).index, row -> isLink(row, table, receiver), row -> {
             HeapLimit.require(table.file().path(), LinkFile.BYTES_PER_LINK * ++count[0]);
             String place = table.file().path() + (table.file().isConverted() ? "" : ":" + row.line());
             String from = PairListReader.name(row, ends.from());
@@ -73,8 +87,11 @@ final class LinkTable {
                 return;
             }
             if (from.isEmpty() || to.isEmpty()) {
-                throw new DataException(place + ": a link needs two ends; one is empty"
-                        + (from.isEmpty() || isHeader(titles, selection) ? "" : asAdjacencyList(file)));
+                String problem = place + ": a link needs two ends; one is empty";
+                throw new DataException(
+                        row.text(0).isEmpty() || isHeader(titles, selection)
+                                ? problem + "; write one link in each row"
+                                : advice.asAdjacencyList(problem, ""));
             }
             if (!table.hasHeader()) {
                 table.requireWidth(row);
@@ -82,16 +99,25 @@ final class LinkTable {
             List<String> of = IntStream.of(setting)
                     .mapToObj(column -> column < 0 ? "" : row.text(column))
                     .toList();
-            links.computeIfAbsent(of, any -> new ArrayList<>())
-                    .add(new Ends(place, from, to, back >= 0 && !row.text(back).isEmpty()));
+            Ends link = new Ends(place, from, to, back >= 0 && !row.text(back).isEmpty());
+            links.computeIfAbsent(of, any -> new ArrayList<>()).add(link);
+            if (reverses && (allUndirected || (type >= 0 && row.text(type).equalsIgnoreCase("undirected")))) {
+                HeapLimit.require(table.file().path(), LinkFile.BYTES_PER_LINK * ++count[0]);
+                undirected.add(link);
+            }
         });
         if (!table.hasHeader()
-                && !file.beginning().startsWith("%%MatrixMarket")
+                && !advice.file().beginning().startsWith("%%MatrixMarket")
                 && ends.all().stream().allMatch(column -> column.index < 2)) {
             links.values().forEach(all -> CountsLine.remove(all, table));
         }
+        if (!undirected.isEmpty()) {
+            links.values().forEach(all -> addReverses(all, undirected));
+        }
         int[] used = Stream.of(
-                        ends.all().stream().mapToInt(column -> column.index), IntStream.of(setting), IntStream.of(back))
+                        ends.all().stream().mapToInt(column -> column.index),
+                        IntStream.of(setting),
+                        IntStream.of(back, undirected.isEmpty() ? -1 : type))
                 .flatMapToInt(columns -> columns)
                 .toArray();
         Understood read = LinkFile.understood(links)
@@ -105,11 +131,38 @@ final class LinkTable {
                         .toList(),
                 axes,
                 ofRun ? Numbers.PEERS : Numbers.AUTO,
-                table.described(read, used));
+                table.described(
+                        undirected.isEmpty() ? read : read.noted("an undirected link counts in each direction"), used));
+    }
+
+    /** A row that starts with {@code #} is a link if another leads to its node, and is refused if it may be one. */
+    private static boolean isLink(Table.Row row, Records table, int receiver) {
+        boolean known = table.cells(receiver).contains(row.text(0));
+        Predicate<String> isNode =
+                name -> table.cells(0).contains(name) || table.cells(receiver).contains(name);
+        Table.Row first = table.preview().get(0);
+        boolean amongNames = row.line() > first.line() && !UnusedColumns.isNodeNumber(first.text(0));
+        boolean likeLink =
+                (amongNames || table.cells(0).contains(row.text(receiver))) && HashNames.mayBeNode(row.text(0), isNode);
+        if (!known && !isHeader(row.cells(), Selection.AUTO) && (likeLink || table.hasHashNames(receiver))) {
+            throw row.wrong(HashNames.describe(row.text(0), HashNames.UNCLEAR));
+        }
+        return known;
+    }
+
+    private static void addReverses(List<Ends> links, Set<Ends> undirected) {
+        Set<List<String>> listed = new HashSet<>();
+        links.forEach(link -> listed.add(List.of(link.from(), link.to())));
+        for (Ends link : List.copyOf(links)) {
+            if (undirected.contains(link) && listed.add(List.of(link.to(), link.from()))) {
+                links.add(new Ends(link.place(), link.to(), link.from(), false));
+            }
+        }
     }
 
     /** Chooses the ends, and makes sure that the rest of the table holds no links. */
-    private static EndColumns checkedEnds(DataFile file, Records table, Selection selection) {
+    private static EndColumns checkedEnds(LinkAdvice advice, Records table, Selection selection) {
+        DataFile file = advice.file();
         List<Column> columns = table.columns();
         boolean headed = isHeader(table.titles(), Selection.AUTO);
         boolean given = selection.from() != null && selection.to() != null;
@@ -117,14 +170,14 @@ final class LinkTable {
             requireNoLists(file);
         }
         if (columns.size() < 2) {
-            throw DataException.in(
-                    file.path(), "most of its rows have one field, but a link needs two ends" + asAdjacencyList(file));
+            throw new DataException(advice.asAdjacencyList(
+                    file.path() + ": most of its rows have one field, but a link needs two ends", ""));
         }
         if (given) {
             EndColumns ends = ends(table, selection);
             if (!headed && new LinkRows(table, ends, false).dropsMost()) {
-                table.warn("most of the file is left out, although it may hold nodes; " + LinkRows.AS_ADJACENCY_LIST
-                        + ", without 'from' and 'to'");
+                table.warn(
+                        "most of the file is left out, although it may hold nodes; without 'from' and 'to', Egoist reads all of it or says what to change");
             }
             return ends;
         }
@@ -133,10 +186,18 @@ final class LinkTable {
             ends = ends(table, selection);
         } catch (DataException e) {
             // Its advice to choose two columns would drop the other links of a row.
-            requireOneLinkPerRow(file, table, EndColumns.provisional(columns), headed);
-            throw e;
+            EndColumns provisional = EndColumns.provisional(columns);
+            requireOneLinkPerRow(advice, table, provisional, headed);
+            boolean listed = !headed
+                    && selection.equals(Selection.AUTO)
+                    && new LinkRows(table, provisional, false).mayBeAdjacencyList();
+            String problem = advice.hasSettings() && !(listed && columns.size() > 3)
+                    ? String.valueOf(e.getMessage())
+                    : file.path()
+                            + ": it is unclear which columns are the ends of a link; if each row is one link, remove all columns but its two ends";
+            throw new DataException(listed ? advice.asAdjacencyList(problem, "") : problem, e);
         }
-        requireOneLinkPerRow(file, table, ends, headed);
+        requireOneLinkPerRow(advice, table, ends, headed);
         return ends;
     }
 
@@ -159,18 +220,14 @@ final class LinkTable {
         }
     }
 
-    private static String asAdjacencyList(DataFile file) {
-        return AdjacencyList.canRead(file) ? "; " + LinkRows.AS_ADJACENCY_LIST : "";
-    }
-
-    private static void requireOneLinkPerRow(DataFile file, Records table, EndColumns ends, boolean headed) {
+    private static void requireOneLinkPerRow(LinkAdvice advice, Records table, EndColumns ends, boolean headed) {
         if (isDeclaredEdgeList(table) || table.titles().containsAll(OF_RUN)) {
             return;
         }
         LinkRows rows = new LinkRows(table, ends, headed);
         String doubt = rows.doubt();
         if (!doubt.isEmpty()) {
-            throw DataException.in(file.path(), doubt + "; " + rows.advice(AdjacencyList.canRead(file)));
+            throw new DataException(rows.advised(advice.file().path() + ": " + doubt, advice));
         }
     }
 

@@ -47,6 +47,7 @@ public final class Records {
 
     private final Map<String, Long> leftOut = new LinkedHashMap<>();
     private final Map<Integer, Set<String>> cells = new HashMap<>();
+    private final Map<Integer, Boolean> hashNames = new HashMap<>();
     private final List<String> warnings = new ArrayList<>();
     private @Nullable List<Column> columns;
 
@@ -236,13 +237,19 @@ public final class Records {
         });
     }
 
+    boolean hasHashNames(int column) {
+        return hashNames.computeIfAbsent(column, index -> cells(index).stream().anyMatch(HashNames::isName));
+    }
+
     /** Examines what a reading of these columns would leave out, which takes a pass through the file. */
     UnusedColumns unusedColumns(List<Column> used) {
         UnusedColumns unused = new UnusedColumns(file, columns(), used, selection);
         try (Table table = Table.ofRecords(file)) {
             for (Table.Row row = table.next(); row != null; row = table.next()) {
                 if (isBelowHeader(row) && !isBlank(row) && !row.mayBeComment() && !isNumberedHeader(row)) {
-                    unused.add(row.cells());
+                    unused.add(
+                            row.cells(),
+                            cell -> HashNames.isName(cell) && (hasHashNames(1) || cells(0).contains(cell)));
                 }
             }
         }

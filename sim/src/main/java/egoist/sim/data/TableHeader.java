@@ -105,7 +105,9 @@ record TableHeader(List<String> titles, int lastLine, List<String> firstRow) {
      * contains the separator, which shifts the columns.
      */
     void requireWidth(Table.Row row) {
-        for (int column = titles.size(); column < row.size(); column++) {
+        for (int column = titles.size();
+                column < row.size() && !row.text(column).equals("#");
+                column++) {
             if (!row.text(column).isEmpty() && !row.text(column).startsWith("#")) {
                 throw row.wrong("has " + row.size() + " fields, but the table has " + titles.size()
                         + " columns; quote fields that contain the separator");

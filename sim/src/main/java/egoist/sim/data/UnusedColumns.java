@@ -60,13 +60,18 @@ final class UnusedColumns {
     }
 
     void add(List<String> row) {
+        add(row, cell -> false);
+    }
+
+    /** @param isNode whether a cell that starts with {@code #} is a node rather than a comment */
+    void add(List<String> row, Predicate<String> isNode) {
         List<String> own = used.stream()
                 .filter(column -> column.index < row.size())
                 .map(column -> row.get(column.index))
                 .toList();
         nodes.addAll(own);
         // A comment, or the attributes of a link in NetworkX's braces, may end a row.
-        for (int index = 0; index < row.size() && (index < 2 || !startsRemark(row.get(index))); index++) {
+        for (int index = 0; index < row.size() && (index < 2 || !startsRemark(row.get(index), isNode)); index++) {
             if (index == cells.size()) {
                 cells.add(new HashMap<>());
                 filled.add(0);
@@ -82,8 +87,8 @@ final class UnusedColumns {
         }
     }
 
-    private static boolean startsRemark(String cell) {
-        return cell.startsWith("{") || cell.startsWith("#");
+    private static boolean startsRemark(String cell, Predicate<String> isNode) {
+        return cell.startsWith("{") || (cell.startsWith("#") && !isNode.test(cell));
     }
 
     /** Returns the indices of the unused columns that are not empty. A row may be longer than the header. */
@@ -110,6 +115,10 @@ final class UnusedColumns {
 
     private static String stem(String title) {
         return title.replaceAll("\\P{L}", "").toLowerCase(Locale.ROOT);
+    }
+
+    int nodeCount() {
+        return nodes.size();
     }
 
     boolean hasKnownNodes(int index) {

@@ -24,7 +24,8 @@
  *   <li>Records: {@code Records} reads stakes ({@code StakeFile}, {@code StakeColumns}), links ({@code LinkFile},
  *       {@code LinkTable}, {@code LinkGraph}, {@code AdjacencyList}, {@code AdjacencyLines}) and sessions with the parts for lists of pairs.
  *   <li>Checks: {@code UnusedColumns} finds node names in the columns that a reading leaves out. {@code LinkRows} adds
- *       the rules for links, whose nodes are often numbers.
+ *       the rules for links, whose nodes are often numbers. {@code NameChecks} and {@code HashNames} check the names in an
+ *       adjacency list, {@code NeighbourBlocks} refuses two formats that resemble edge lists, and {@code LinkAdvice} words the remedies.
  *   <li>Other files: {@code NodeLabels} and {@code ServerNames} name nodes, and {@code PlainForm} writes a matrix.
  * </ul>
  *

@@ -13,6 +13,7 @@ import egoist.sim.data.DataException;
 import egoist.sim.data.FileSummary;
 import egoist.sim.data.LinkFile;
 import egoist.sim.data.LinkFile.Ends;
+import egoist.sim.data.Selection;
 import egoist.sim.data.Understood;
 import egoist.sim.data.internal.Numbers;
 import egoist.sim.network.Place;
@@ -133,7 +134,10 @@ public final class FixedWirings implements WiringPolicy, LinksFromFile, FixedLin
         }
         String from = TableSettings.given(parameters, "from");
         String to = TableSettings.given(parameters, "to");
-        LinkFile links = LinkFile.read(Path.of(file), TableSettings.selection(parameters, from, to, null));
+        Selection selection = TableSettings.selection(parameters, from, to, null);
+        LinkFile links = parameters.choice("links").equals("both-ways")
+                ? LinkFile.readTwoWay(Path.of(file), selection)
+                : LinkFile.read(Path.of(file), selection);
         Numbers numbers = Numbers.valueOf(parameters.choice("numbers").toUpperCase(Locale.ROOT));
         Source source = new Source(
                 links,
@@ -155,6 +159,11 @@ public final class FixedWirings implements WiringPolicy, LinksFromFile, FixedLin
         Understood read = source.relays.explanation().apply(source.links.understood());
         return new FileSummary(
                 source.links.file(), loops == 0 ? read : read.noted(loops + " from a node to itself are left out"));
+    }
+
+    @Override
+    public List<String> preview() {
+        return source.links.preview();
     }
 
     /**

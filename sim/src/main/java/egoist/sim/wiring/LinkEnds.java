@@ -20,10 +20,15 @@ final class LinkEnds {
     private final PeerResolver peers;
     private final Set<String> names = new LinkedHashSet<>();
     private final Numbers meaning;
+
+    /** Whether the file is known to be about the network's nodes, as the links of a real overlay are. */
+    private final boolean ofNetwork;
+
     private final Map<String, int[]> found = new HashMap<>();
 
     LinkEnds(List<Ends> links, Numbers numbers, PeerResolver peers) {
         this.peers = peers;
+        this.ofNetwork = numbers == Numbers.NODES;
         for (Ends link : links) {
             names.add(link.from());
             names.add(link.to());
@@ -59,7 +64,8 @@ final class LinkEnds {
         return found.computeIfAbsent(name, any -> {
             if (!peers.exists(name, meaning)) {
                 throw new DataException(link.place() + ": there is no peer '" + name + "'; " + peers.allowed(name)
-                        + (names.size() == peers.count()
+                        + (!ofNetwork
+                                        && names.size() == peers.count()
                                         && names.stream()
                                                         .filter(other -> !peers.exists(other, meaning))
                                                         .count()

@@ -248,6 +248,34 @@ class WhatIfTest {
         assertEquals(12, row("random-regular").value(ResultColumn.DIRECTED_LINKS));
     }
 
+    @ParameterizedTest
+    @CsvSource({"one-way", "both-ways"})
+    void undirectedLinksCarryTrafficBothWays(String direction) throws IOException {
+        whatIf(overlay(10, 3, true), "--set=policies=k-closest,k-random");
+        double cost = row("today").cost().mean();
+        String delays = overlay(10, 3, false);
+        Path links = folder.resolve("mine.links.csv");
+        Files.writeString(
+                links,
+                Files.readString(links)
+                        .replace("from,to", "Source,Target,Type")
+                        .replaceAll("(\\d)\n", "$1,Undirected\n"));
+        whatIf(delays, "--set=policies=k-closest,k-random", "--set=today-links=" + direction);
+        assertEquals(cost, row("today").cost().mean(), 1e-6);
+        assertEquals(60, row("today").value(ResultColumn.DIRECTED_LINKS));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'source,target/0,1;2/1,2;0/2,0;1', use the header", "'a,b/b,c/c,a', there is no peer"})
+    void aRefusalOfTheLinksAdvisesNoKeyOfThePolicyWirings(String links, String expected) throws IOException {
+        String delays = overlay(3, 1, false);
+        Files.writeString(folder.resolve("mine.links.csv"), links.replace('/', '\n'));
+        String said = words(Run.egoist("run", "../scenarios/what-if.yaml", delays, "--out=" + folder.resolve("out"))
+                .expect(ExitCodes.USAGE)
+                .err());
+        assertTrue(said.contains(expected) && !said.contains("set '"), said);
+    }
+
     @Test
     void aPartOfTheStudyHasNoVerdict() throws IOException {
         String delays = overlay(8, 2, false);

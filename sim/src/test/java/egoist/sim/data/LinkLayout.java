@@ -1,13 +1,16 @@
 package egoist.sim.data;
 
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,8 +20,13 @@ import java.util.stream.Stream;
  *
  * @param head the lines above the rows
  * @param ends for a layout with one link in each row, the same rows with only their ends; otherwise null
+ * @param isReadable false if a refusal may ask the user to write the links in another layout
  */
-record LinkLayout(String name, String head, String body, String ends) {
+record LinkLayout(String name, String head, String body, String ends, boolean isReadable) {
+    LinkLayout with(UnaryOperator<String> edit) {
+        return new LinkLayout(name, head, edit.apply(body), ends == null ? null : edit.apply(ends), isReadable);
+    }
+
     boolean isAdjacencyList() {
         return ends == null;
     }
@@ -30,6 +38,7 @@ record LinkLayout(String name, String head, String body, String ends) {
     /** @param overlay the neighbours of each node that has a line, in the order of the file */
     static List<LinkLayout> all(List<Map.Entry<String, List<String>>> overlay, SplittableRandom random) {
         List<LinkLayout> all = new ArrayList<>(adjacencyLists(overlay, random));
+        all.addAll(otherTools(overlay));
         all.addAll(edgeLists(
                 overlay.stream()
                         .flatMap(line -> line.getValue().stream().map(to -> Map.entry(line.getKey(), to)))
@@ -46,6 +55,14 @@ record LinkLayout(String name, String head, String body, String ends) {
         BiFunction<String, IntFunction<String>, String> header = (first, heading) ->
                 first + mark + IntStream.range(0, width).mapToObj(heading).collect(joining(mark)) + "\n";
         String plain = lines(overlay, (node, near) -> (node + mark + String.join(mark, near)).strip());
+        // NetworkX writes a line for every node.
+        Set<String> visited = overlay.stream().map(Map.Entry::getKey).collect(toSet());
+        String unvisited = overlay.stream()
+                .flatMap(line -> line.getValue().stream())
+                .distinct()
+                .filter(node -> !visited.contains(node))
+                .map(node -> node + "\n")
+                .collect(joining());
         String padding = mark.equals(" ") || random.nextBoolean() ? "NA" : "";
         String padded = lines(
                 overlay,
@@ -57,7 +74,7 @@ record LinkLayout(String name, String head, String body, String ends) {
         List<LinkLayout> all = new ArrayList<>(List.of(
                 list("plain", "", plain),
                 list("comment", "# crawl of May\n", plain),
-                list("NetworkX", "#export.py\n# GMT Thu Jan  1 00:00:00 2026\n# \n", plain),
+                list("NetworkX", "#export.py\n# GMT Thu Jan  1 00:00:00 2026\n# \n", plain + unvisited),
                 list("padded", "", padded),
                 list("one heading", "node" + mark + "neighbours\n", plain),
                 list("numbered peers", header.apply("node", column -> "peer" + (column + 1)), padded),
@@ -71,10 +88,20 @@ record LinkLayout(String name, String head, String body, String ends) {
                         lines(
                                 overlay,
                                 (node, near) -> node + ",\"" + String.join(mark.replace('\t', '|'), near) + "\""))));
-        // With two further columns, these headers are also those of a list of links with ids.
-        if (width > 2) {
+        all.add(list(
+                "PostgreSQL",
+                "peer,neighbors\n",
+                lines(overlay, (node, near) -> node + ",\"{" + String.join(",", near) + "}\"")));
+        all.add(list("PostgreSQL with ids", "peer_id,neighbor_ids\n", all.get(all.size() - 1).body));
+        if (width > 1) {
+            all.add(list(
+                    "semicolons in a cell",
+                    "node,neighbours\n",
+                    lines(overlay, (node, near) -> node + "," + String.join(";", near))));
             all.add(list("other headings", header.apply("id", column -> "n" + (char) ('a' + column)), padded));
             all.add(list("id and peers", header.apply("id", column -> "peer" + (column + 1)), padded));
+        }
+        if (width > 2) {
             all.add(list("tab and commas", "", lines(overlay, (node, near) -> node + "\t" + String.join(",", near))));
         }
         if (width > 2 && !mark.equals(" ")) {
@@ -92,6 +119,32 @@ record LinkLayout(String name, String head, String body, String ends) {
                             .collect(joining(",\n", "{", "}"))));
         }
         return all;
+    }
+
+    /** Returns layouts that the manual does not list, and that resemble those that it does. */
+    private static List<LinkLayout> otherTools(List<Map.Entry<String, List<String>>> overlay) {
+        BiFunction<List<String>, String, String> below =
+                (near, end) -> near.stream().map(to -> "\n" + to + end).collect(joining());
+        String multiline = lines(overlay, (node, near) -> node + " " + near.size() + below.apply(near, " {}"));
+        return Stream.of(
+                        List.of("multiline", "#-c\n# GMT Thu Jan  1 00:00:00 2026\n# \n", multiline),
+                        List.of("multiline with weights", "", multiline.replace("{}", "{'weight': 3}")),
+                        List.of("LGL", "", lines(overlay, (node, near) -> "# " + node + below.apply(near, ""))),
+                        List.of(
+                                "weighted LGL",
+                                "",
+                                lines(overlay, (node, near) -> "# " + node + below.apply(near, " 2.5"))),
+                        List.of("bars", "", lines(overlay, (node, near) -> node + "|" + String.join("|", near))),
+                        List.of(
+                                "space and commas",
+                                "",
+                                lines(overlay, (node, near) -> node + " " + String.join(",", near))),
+                        List.of(
+                                "agents",
+                                "peer,neighbours,agent\n",
+                                lines(overlay, (node, near) -> node + "," + String.join(" ", near) + ",kubo")))
+                .map(parts -> new LinkLayout(parts.get(0), parts.get(1), parts.get(2), null, false))
+                .toList();
     }
 
     private static List<LinkLayout> edgeLists(List<Map.Entry<String, String>> links, SplittableRandom random) {
@@ -175,12 +228,12 @@ record LinkLayout(String name, String head, String body, String ends) {
                                                 links,
                                                 (from, to) -> "<edge source=\"" + from + "\" target=\"" + to + "\"/>")
                                         + "</graph></graphml>"))
-                .map(parts -> new LinkLayout(parts.get(0), parts.get(1), parts.get(2), ends))
+                .map(parts -> new LinkLayout(parts.get(0), parts.get(1), parts.get(2), ends, true))
                 .toList();
     }
 
     private static LinkLayout list(String name, String head, String body) {
-        return new LinkLayout(name, head, body, null);
+        return new LinkLayout(name, head, body, null, true);
     }
 
     private static <T> String lines(List<Map.Entry<String, T>> rows, BiFunction<String, T, String> line) {

@@ -28,11 +28,14 @@ class WholeLinkFileTest {
     /** Matches the advised ends, or the first two of the columns that are offered for them. */
     private static final Pattern COLUMNS = Pattern.compile("'from: ([^']+)' (?:and 'to|or 'from): ([^']+)'");
 
+    private static final Pattern UNQUOTED_HASH = Pattern.compile("\"[^\"]*+\"|(#tag-\\d++)");
+
     private static final List<IntFunction<String>> NAMES = List.of(
             Integer::toString,
             node -> Integer.toString(node + 1),
             node -> Integer.toString(1000 + 7 * node),
             node -> "host-" + node,
+            node -> (node % 4 == 1 ? "#tag-" : "host-") + node,
             node -> "10.0." + node / 250 + "." + node % 250 + ":8333");
 
     @TempDir
@@ -104,21 +107,49 @@ class WholeLinkFileTest {
             if (!layout.isAdjacencyList() && beginsWithItsCounts(layout.ends())) {
                 continue;
             }
-            String which = "seed " + seed + ", " + layout.name() + ":\n"
-                    + layout.text().lines().limit(7).collect(Collectors.joining("\n")) + "\n";
-            files++;
+            files += layout.isReadable() ? 1 : 0;
+            check(layout, links, "seed " + seed);
+        }
+    }
+
+    private void check(LinkLayout layout, Set<String> links, String seed) throws IOException {
+        String which = seed + ", " + layout.name() + ":\n"
+                + layout.text().lines().limit(7).collect(Collectors.joining("\n")) + "\n";
+        try {
+            expect(links, read(layout.text(), Selection.AUTO), which);
+        } catch (DataException refusal) {
+            String advice = String.valueOf(refusal.getMessage());
+            if (quotesHelp(refusal, layout, links, seed)) {
+                return;
+            }
+            refusals += layout.isReadable() ? 1 : 0;
             try {
-                expect(links, read(layout.text(), Selection.AUTO), which);
-            } catch (DataException refusal) {
-                refusals++;
-                String advice = String.valueOf(refusal.getMessage());
-                try {
-                    follow(advice, layout, links, which + advice + "\n");
-                } catch (DataException again) {
+                follow(advice, layout, links, which + advice + "\n");
+            } catch (DataException again) {
+                if (!quotesHelp(again, layout, links, seed)) {
                     faults.add(which + advice + "\nis followed by " + again.getMessage());
                 }
             }
         }
+    }
+
+    /** Follows the advice to quote the names that start with #, if it is given and the layout has such names. */
+    private boolean quotesHelp(DataException refusal, LinkLayout layout, Set<String> links, String seed)
+            throws IOException {
+        LinkLayout quoted = layout.with(
+                text -> UNQUOTED_HASH.matcher(text).replaceAll(name -> name.group(1) == null ? "$0" : "\"$0\""));
+        if (!String.valueOf(refusal.getMessage()).contains("put a name in double quotes") || quoted.equals(layout)) {
+            return false;
+        }
+        if (layout.isAdjacencyList() && layout.isReadable()) {
+            expect(
+                    links,
+                    read(quoted.text(), Selection.AUTO.withFormat("adjacency")),
+                    seed + ", " + layout.name() + ": quoted ");
+        } else if (layout.isReadable()) {
+            check(quoted, links, seed);
+        }
+        return true;
     }
 
     /** A first link that happens to equal the numbers of the other nodes and links is a line of counts for any reader. */
@@ -151,7 +182,10 @@ class WholeLinkFileTest {
             expect(links, selected, which);
         } else if (!layout.isAdjacencyList() && advice.contains("remove all columns but its two ends")) {
             expect(links, read(layout.ends(), Selection.AUTO), which);
-        } else {
+        } else if (layout.name().equals("edgelist") && advice.contains("write the graph as GraphML")) {
+            assertTrue(layout.body().contains("#tag"), which);
+        } else if (layout.isReadable()
+                || !advice.matches(".*write (one link in each row|each in a row of its own).*")) {
             faults.add(which + "has no advice for this layout");
         }
     }

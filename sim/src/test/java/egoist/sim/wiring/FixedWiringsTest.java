@@ -95,7 +95,7 @@ class FixedWiringsTest {
                 "0,1;0,2;1,0 |:3: peer 0 has more than k = 1 links; increase k",
                 "0,1;1,0 |: has no link of peer 2 (Rome), of 3 peers",
                 "0,1;1,1;2,0 |:3: peer 1 has a link to itself",
-                "0,1;1,;2,0 |':3: a link needs two ends; one is empty; the first rows were read as [from | to] [0 | 1] [1 | ]'",
+                "0,1;1,;2,0 |':3: a link needs two ends; one is empty; write one link in each row; the first rows were read as [from | to] [0 | 1] [1 | ]'",
             })
     void errorsAreReported(String rows, String message) {
         assertFails(message, "from,to\n" + rows.strip().replace(';', '\n') + "\n", "", 1, 0);

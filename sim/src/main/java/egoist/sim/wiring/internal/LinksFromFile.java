@@ -2,12 +2,16 @@ package egoist.sim.wiring.internal;
 
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.data.FileSummary;
+import java.util.List;
 import java.util.Optional;
 
 /** A policy that takes its links from a file, and so must be fitted to the network of each run. */
 public interface LinksFromFile {
     /** Describes how the file was read. */
     FileSummary summary();
+
+    /** Returns lines that show the first nodes and links. */
+    List<String> preview();
 
     /**
      * Returns a policy that keeps the file's links for one world (the network of one seed).
