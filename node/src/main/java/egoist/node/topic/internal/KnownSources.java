@@ -91,6 +91,11 @@ final class KnownSources {
         }
     }
 
+    /** Notes that an absent member has durable messages for this node, even if no log of it is known. */
+    void holdsMessages(GlobalId id) {
+        change(id, source -> source.clearCompleteMillis().setRanUnseen(true));
+    }
+
     /**
      * Must be called once a second, after {@link #ended}.
      *

@@ -337,6 +337,7 @@ final class PublishQueue implements Outbox {
             added = ++slots;
             plainEnd = slots;
             polled = slots;
+            polledPlainEnd = slots;
             ready.run();
         }
     }

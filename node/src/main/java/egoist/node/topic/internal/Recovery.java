@@ -139,6 +139,9 @@ final class Recovery {
             return false;
         }
         boolean next = positions.accept(id, entry.mark());
+        if (next) {
+            source.logged.read(source.origin.incarnation());
+        }
         if (next && rule != null) {
             positions.settle(id, rule.id());
         }
@@ -358,8 +361,11 @@ final class Recovery {
         if (restored && !(isNext && page.getGapsList().contains(DurableLog.unknownGap()))) {
             report(source, TopicGap.UNKNOWN);
         }
+        if (positions.logs(id)) {
+            source.logged.read(source.origin.incarnation());
+        }
         if (isNext) {
-
+            page.getItemsList().forEach(item -> source.logged.read(item.getIncarnation()));
             List<Item> items = page.getItemsList().stream()
                     .filter(item -> item.getMark().getSequence() > before.sequence() && isValid(item))
                     .toList();

@@ -29,6 +29,9 @@ final class SourceRun {
     int doubtedSeconds;
     long unknownGaps;
 
+    /** Shared by all incarnations of the source. */
+    final LoggedRuns logged;
+
     private final Surroundings surroundings;
 
     /** Whether each audience admits the source. Refusals last for one batch, because its name may become known. */
@@ -39,7 +42,12 @@ final class SourceRun {
     private long resolvedNanos;
 
     SourceRun(Origin origin, Surroundings surroundings) {
+        this(origin, surroundings, new LoggedRuns());
+    }
+
+    SourceRun(Origin origin, Surroundings surroundings, LoggedRuns logged) {
         this.origin = origin;
+        this.logged = logged;
         this.surroundings = surroundings;
     }
 

@@ -3,6 +3,7 @@ package egoist.node.topic.internal;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.internal.forwarding.Inbox;
 import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.Content;
 import egoist.node.topic.internal.message.DurableWire.Page;
 import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.wire.ParcelFrame;
@@ -75,7 +76,8 @@ final class SourceStreams implements Inbox {
             if (!own) {
                 recovery.missed(id);
             }
-            source = new SourceRun(new Origin(id, id.toString(), id.toString(), incarnation), surroundings);
+            LoggedRuns logged = source == null ? new LoggedRuns() : source.logged;
+            source = new SourceRun(new Origin(id, id.toString(), id.toString(), incarnation), surroundings, logged);
             sources.put(id, source);
             if (sources.size() > maxSources) {
                 sources.remove(sources.keySet().iterator().next());
@@ -278,13 +280,13 @@ final class SourceStreams implements Inbox {
     }
 
     @Override
-    public void missed(GlobalId id, long incarnation, long first, long end) {
+    public void missed(GlobalId id, long incarnation, long first, long end, Content content) {
         change.accept(() -> {
             SourceRun source = isIdle() ? null : source(id, incarnation);
             if (source != null && source.origin.incarnation() != incarnation) {
-                intake.reportUnknown(source, Set.of());
+                losses.addEarlier(source, incarnation, content);
             } else if (source != null && end > source.next) {
-                losses.add(source, first, end);
+                losses.add(source, first, end, content);
             }
         });
     }

@@ -1,7 +1,9 @@
 package egoist.node.topic.internal;
 
 import egoist.node.identity.GlobalId;
+import egoist.node.topic.internal.Surroundings.Standing;
 import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.Content;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,11 +35,34 @@ final class StreamLosses {
         return unreported.contains(source);
     }
 
-    /** Notes a lost range. The next batch, or else {@link #report}, makes it a gap. */
-    void add(SourceRun source, long first, long end) {
-        source.next = source.next < 0 ? first : source.next;
-        source.lostEnd = end;
-        unreported.add(source);
+    /** Notes a lost range. If it may have held plain messages, the next batch or else {@link #report} makes it a gap. */
+    void add(SourceRun source, long first, long end, Content content) {
+        if (content == Content.PLAIN) {
+            source.next = source.next < 0 ? first : source.next;
+            source.lostEnd = end;
+            unreported.add(source);
+            return;
+        }
+        GlobalId id = source.origin.member();
+        advance(source, first, end, List.of());
+        source.changedEnd = end;
+        recovery.missed(id);
+        if (content == Content.DURABLE) {
+            source.unknownGaps++; // the numbers of topics no longer show what is missing
+            source.logged.lost(source.origin.incarnation());
+        }
+        if (positions.follows(id)) {
+            positions.ask(id);
+        }
+    }
+
+    /** Notes a lost range of one of a source's earlier runs. This node has asked for the log when it met the current one. */
+    void addEarlier(SourceRun source, long incarnation, Content content) {
+        switch (content) {
+            case PLAIN -> intake.reportUnknown(source, Set.of());
+            case DURABLE -> source.logged.lost(incarnation);
+            case CONTROL -> {}
+        }
     }
 
     /** Moves past a range that has no message for this node. */
@@ -102,6 +127,19 @@ final class StreamLosses {
                 && ++source.doubtedSeconds
                         > (positions.awaitsPage(source.origin.member()) ? ASKING_SECONDS : DOUBT_SECONDS)) {
             endDoubt(source, true);
+        }
+        if (source.logged.isAwaited()) {
+            awaitLog(source);
+        }
+    }
+
+    private void awaitLog(SourceRun source) {
+        GlobalId id = source.origin.member();
+        Standing standing = surroundings.members().getOrDefault(id, Standing.ABSENT);
+        if (!standing.alive()) {
+            recovery.known.holdsMessages(id);
+        } else if (!(standing.answers() && positions.isBehind(id)) && source.logged.givesUp()) {
+            intake.reportUnknown(source, Set.of());
         }
     }
 }

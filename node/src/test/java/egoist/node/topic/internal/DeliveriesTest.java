@@ -14,6 +14,7 @@ import egoist.node.topic.TopicItem;
 import egoist.node.topic.TopicMessage;
 import egoist.node.topic.internal.forwarding.HeapShare;
 import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.Content;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,12 +63,12 @@ class DeliveriesTest {
     @Test
     void aGapIsCountedOnItsTopicIfTheNextBatchShowsThat() throws Exception {
         deliver(N1, 0, "news", 1);
-        deliveries.streams.missed(N1, 1, 1, 4);
+        deliveries.streams.missed(N1, 1, 1, 4, Content.PLAIN);
         deliver(N1, 4, "news", 5);
         assertEquals("n1 1, n1 LOST 3, n1 5", read(news));
         assertEquals("", read(logs));
 
-        deliveries.streams.missed(N1, 1, 5, 7);
+        deliveries.streams.missed(N1, 1, 5, 7, Content.PLAIN);
         deliver(N1, 7, "news", 7);
         assertEquals("n1 LOST 1, n1 7", read(news));
         assertEquals("n1 LOST -1", read(logs));
@@ -78,7 +79,7 @@ class DeliveriesTest {
         deliveries.streams.skipped(N1, 1, 0, 10);
         deliver(N1, 10, "news", 1);
         deliveries.streams.skipped(N1, 1, 11, 20);
-        deliveries.streams.missed(N1, 1, 20, 22);
+        deliveries.streams.missed(N1, 1, 20, 22, Content.PLAIN);
         deliveries.streams.skipped(N1, 1, 22, 30);
         deliver(N1, 30, "news", 4);
         assertEquals("n1 1, n1 LOST 2, n1 4", read(news));
@@ -87,7 +88,7 @@ class DeliveriesTest {
 
     @Test
     void aGapThatNothingFollowsIsReportedOnce() throws Exception {
-        deliveries.streams.missed(N2, 1, 0, 2);
+        deliveries.streams.missed(N2, 1, 0, 2, Content.PLAIN);
         deliveries.streams.settle();
         assertEquals("n2 LOST -1", read(news));
         assertEquals("", read(logs));

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.StoreLimits;
 import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.Content;
 import egoist.node.wire.ParcelFrame;
 import egoist.protocol.forwarding.internal.Interest;
 import egoist.protocol.forwarding.internal.TopicClasses;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -56,6 +58,9 @@ final class Fleet implements AutoCloseable {
 
         /** Whether the node has no direct connections, but only those of the stream. */
         boolean hidden;
+
+        /** Whether the node's headers show what its stream holds, as since version 0.16. */
+        boolean statesContent = true;
 
         /** Raising this replaces the node's direct connections, and loses what is on them. */
         int reconnections;
@@ -347,7 +352,8 @@ final class Fleet implements AutoCloseable {
             if (!wants(batch.body)) {
                 state.deliveries.streams.skipped(source.id, source.incarnation, batch.first, end);
             } else if (nanos - batch.nanos > RETENTION) {
-                state.deliveries.streams.missed(source.id, source.incarnation, batch.first, end);
+                state.deliveries.streams.missed(
+                        source.id, source.incarnation, batch.first, end, source.contentFrom(index));
             } else {
                 try {
                     Body body = Body.decode(batch.encoded, batch.body.count());
@@ -362,6 +368,27 @@ final class Fleet implements AutoCloseable {
                 state.deliveries.streams.settle();
             }
             return true;
+        }
+
+        /** Returns what the node's latest header shows about its batches from an index on. */
+        private Content contentFrom(int index) {
+            return sent.subList(index, sent.size()).stream()
+                    .map(batch -> statesContent ? batch.body.content() : Content.PLAIN)
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+        }
+
+        /** Returns an action that reports what this node lacks of a source's current run, as the core does when partners show it late. */
+        Runnable lateNews(Member source) {
+            int index = received.get(source);
+            long run = source.incarnation;
+            long first = source.sent.get(index).first;
+            long end = source.next;
+            Content content = source.contentFrom(index);
+            return () -> {
+                state.deliveries.streams.missed(source.id, run, first, end, content);
+                state.deliveries.streams.settle();
+            };
         }
 
         private boolean wants(Body body) {
@@ -411,10 +438,11 @@ final class Fleet implements AutoCloseable {
         return new Draft(topic, ByteString.copyFromUtf8(text));
     }
 
-    /** Takes the direct connections from the nodes that the bits of a seed select. */
+    /** Takes the direct connections from the nodes that the bits of a seed select. Every fifth seed has the headers of 0.15. */
     void hideSome(int seed) {
         for (int i = 0; i < nodes.size(); i++) {
             nodes.get(i).hidden = (seed >> i & 1) != 0;
+            nodes.get(i).statesContent = seed % 5 != 4;
         }
     }
 

@@ -1,6 +1,7 @@
 package egoist.protocol.forwarding.internal;
 
 import java.util.Map;
+import java.util.Objects;
 
 /** Delivers the batches of a stream in order, reports its gaps, and finds the message at which a newcomer starts. */
 final class Sequencer {
@@ -93,7 +94,7 @@ final class Sequencer {
             }
             advance(stream, later == null ? end : Math.min(end, later.getKey()));
             context.missed += stream.next - first;
-            context.environment.gap(stream.source, stream.incarnation, first, stream.next);
+            context.environment.gap(Objects.requireNonNull(stream.head).batch, first, stream.next);
             deliver(stream);
         }
     }

@@ -49,6 +49,11 @@ public interface SpreadEnvironment {
     /** Reports that the messages from {@code first} to before {@code end} will never be delivered. */
     void gap(int source, long incarnation, long first, long end);
 
+    /** Reports a gap with the latest known header of its stream, which ends no earlier than the gap. */
+    default void gap(Batch latest, long first, long end) {
+        gap(latest.source(), latest.incarnation(), first, end);
+    }
+
     /** Reports, in order with deliveries and gaps, that the peer wants none of these messages. */
     default void skipped(int source, long incarnation, long first, long end) {}
 

@@ -2,6 +2,7 @@ package egoist.node.topic.internal.forwarding;
 
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.MessageSettings;
+import egoist.node.topic.internal.message.Content;
 import egoist.node.transport.MessageLinks;
 import egoist.node.wire.MessageFrame;
 import egoist.protocol.forwarding.Topology;
@@ -197,7 +198,7 @@ public final class Core implements SpreadEnvironment {
     void publish(Signer.Cut cut) {
         Batch batch = spreader().nextBatch(cut.count(), cut.bytes(), cut.keys());
         signed = batch.end();
-        spreader.publish(batch.withSeal(parts.signer.sign(batch, cut.root(), links.latestMillis())), cut.chunks());
+        spreader.publish(batch.withSeal(parts.signer.sign(batch, cut, links.latestMillis())), cut.chunks());
         updateReceipts();
         parts.outcomes.settle();
     }
@@ -288,7 +289,13 @@ public final class Core implements SpreadEnvironment {
 
     @Override
     public void gap(int source, long ofIncarnation, long first, long end) {
-        parts.outcomes.missed(source(source), ofIncarnation, first, end);
+        parts.outcomes.missed(source(source), ofIncarnation, first, end, Content.PLAIN);
+    }
+
+    @Override
+    public void gap(Batch latest, long first, long end) {
+        Seal seal = FrameEncoder.seal(latest);
+        parts.outcomes.missed(seal.source(), latest.incarnation(), first, end, seal.contentSince(first));
     }
 
     @Override

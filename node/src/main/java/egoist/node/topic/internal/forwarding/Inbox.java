@@ -2,6 +2,7 @@ package egoist.node.topic.internal.forwarding;
 
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.Content;
 import egoist.node.wire.ParcelFrame;
 
 /** Takes each source's stream in its order. Ranges count the source's messages on all topics. Thread-safe. */
@@ -27,7 +28,7 @@ public interface Inbox {
     void skipped(GlobalId id, long incarnation, long first, long end);
 
     /** Notes that messages of a source are lost. The next batch may show how many of them each topic had. */
-    void missed(GlobalId id, long incarnation, long first, long end);
+    void missed(GlobalId id, long incarnation, long first, long end, Content content);
 
     /** Notes that a source is no longer a member, although some of its messages were still under way. */
     void abandoned(GlobalId id);

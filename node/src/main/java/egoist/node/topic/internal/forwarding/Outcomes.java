@@ -5,6 +5,7 @@ import egoist.node.driver.internal.PacketObserver;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.MessageEvent;
 import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.Content;
 import egoist.node.topic.internal.message.MessageCounters;
 import egoist.node.transport.MessageLinks;
 import egoist.node.wire.BatchHeader;
@@ -73,7 +74,7 @@ public final class Outcomes {
             inbox.deliver(source, batch.incarnation(), batch.first(), body, ageMillis);
         } catch (IOException e) {
             counters.dropped("malformed-batch"); // the source's fault, since forwarders do not read bodies
-            missed(source, batch.incarnation(), batch.first(), batch.end());
+            missed(source, batch.incarnation(), batch.first(), batch.end(), Content.PLAIN);
         }
     }
 
@@ -96,9 +97,9 @@ public final class Outcomes {
         inbox.deliverDirect(from, part);
     }
 
-    void missed(GlobalId source, long incarnation, long first, long end) {
+    void missed(GlobalId source, long incarnation, long first, long end, Content content) {
         counters.missed.add(end - first);
-        inbox.missed(source, incarnation, first, end);
+        inbox.missed(source, incarnation, first, end, content);
         report(new MessageEvent(MessageEvent.Kind.MISSED, source.toString(), incarnation, first, end - first, "", 0));
     }
 

@@ -224,6 +224,14 @@ public record Body(List<Entry> entries, int count) {
         return keys;
     }
 
+    /** Returns what the batch holds. A {@link #LOSS_REPORT} stands for plain messages. */
+    public Content content() {
+        if (entries.isEmpty() || entries.stream().anyMatch(Entry::isPlain)) {
+            return Content.PLAIN;
+        }
+        return entries.stream().anyMatch(entry -> entry.kind() == Kind.MESSAGE) ? Content.DURABLE : Content.CONTROL;
+    }
+
     public ByteString encode() {
         return BodyCodec.encode(this);
     }

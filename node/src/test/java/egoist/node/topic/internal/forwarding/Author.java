@@ -48,7 +48,7 @@ final class Author implements FrameDecoder.Sources {
     List<MessageFrame> frames(long first, Signer.Cut cut) {
         long micros = 1000 * clockMillis;
         Batch header = new Batch(LOCAL, incarnation, first, cut.count(), cut.bytes(), micros, micros, null);
-        Batch batch = header.withSeal(new Signer(identity, overlay).sign(header, cut.root(), clockMillis));
+        Batch batch = header.withSeal(new Signer(identity, overlay).sign(header, cut, clockMillis));
         return IntStream.range(0, batch.chunks())
                 .mapToObj(index -> encode(
                         new Packet.Piece(batch, index, 0, false, cut.chunks().get(index))))

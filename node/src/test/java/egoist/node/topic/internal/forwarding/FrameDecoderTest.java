@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import egoist.node.topic.internal.message.Content;
 import egoist.node.topic.internal.message.MessageCounters;
 import egoist.node.wire.BatchHeader;
 import egoist.node.wire.ChunkFrame;
@@ -20,6 +21,8 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -182,8 +185,37 @@ class FrameDecoderTest {
         BatchTopics topics = new BatchTopics(new int[] {1, 3, 5, 7}, new int[distances.length], distances);
         Batch header =
                 new Batch(Author.LOCAL, 1L << 55, 1L << 48, 1 << 15, Batch.MAX_BYTES, 1L << 55, 1L << 55, topics, null);
-        Seal seal = new Signer(author.identity, OVERLAY).sign(header, ByteString.copyFrom(new byte[32]), 1L << 44);
+        Signer signer = new Signer(author.identity, OVERLAY);
+        Signer.Cut cut = Signer.cut(1, ByteString.copyFromUtf8("a request"), Content.CONTROL);
+        Batch longest = new Batch(Author.LOCAL, 1, 0, Integer.MAX_VALUE, 1, 0, 0, null);
+        assertEquals(Content.CONTROL, signer.sign(longest, cut, 0).contentSince(0));
+        Seal seal = signer.sign(header, cut, 1L << 44);
         Packet marker = new Packet.Marker(header.withSeal(seal), 7, Packet.Marker.Kind.PROOF);
         assertEquals(marker, decode(author.encode(marker)));
+    }
+
+    @Test
+    void aHeaderShowsWhatItsStreamHoldsSinceAnyEarlierBatch() {
+        SplittableRandom random = new SplittableRandom(1);
+        Signer signer = new Signer(author.identity, OVERLAY);
+        TreeMap<Long, Content> contents = new TreeMap<>();
+        for (long first = 0; first < 200; ) {
+            Content content = Content.values()[random.nextInt(7) / 3];
+            Signer.Cut cut = Signer.cut(random.nextInt(1, 5), ByteString.copyFromUtf8("entries"), content);
+            Seal seal = signer.sign(new Batch(Author.LOCAL, 1, first, cut.count(), cut.bytes(), 0, 0, null), cut, 0);
+            contents.put(first, content);
+            for (long since : contents.keySet()) {
+                assertEquals(Collections.max(contents.tailMap(since).values()), seal.contentSince(since));
+            }
+            first += cut.count();
+        }
+    }
+
+    @Test
+    void aHeaderOfAnEarlierVersionRulesOutNothing() {
+        assertEquals(
+                Content.PLAIN,
+                Content.since(
+                        4, BatchHeader.newBuilder().setFirst(4).setCount(1).build()));
     }
 }

@@ -3,6 +3,7 @@ package egoist.node.topic.internal.forwarding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import egoist.node.Await;
@@ -16,9 +17,13 @@ import egoist.node.identity.GlobalId;
 import egoist.node.identity.Identity;
 import egoist.node.identity.OverlayKeys;
 import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.MessageEvent;
 import egoist.node.topic.Subscription;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.TopicMessage;
+import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.Content;
+import egoist.node.topic.internal.message.DurableWire.Mark;
 import egoist.node.transport.Delivery;
 import egoist.node.transport.MessageLinks;
 import egoist.node.transport.NodeTransport;
@@ -33,6 +38,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +110,16 @@ class HostilePartnerTest {
         return author.frames(first, "news", ByteString.copyFromUtf8(text)).get(0);
     }
 
+    /** Returns a batch with one durable message, which takes two numbers of the stream. */
+    private static MessageFrame durable(Author author, long previous, String text) {
+        Body.Entry entry = new Body.Entry("news", previous + 1, ByteString.copyFromUtf8(text))
+                .with(Mark.newBuilder()
+                        .setSequence(previous + 1)
+                        .setPrevious(previous)
+                        .build());
+        return author.frames(2 * previous, Signer.cut(new Body(List.of(entry)))).get(0);
+    }
+
     private static String next(Subscription news) throws InterruptedException {
         return assertInstanceOf(TopicMessage.class, news.poll(Await.DEADLINE)).text();
     }
@@ -142,7 +159,7 @@ class HostilePartnerTest {
             send(socket, message(author, 0, "restarted"), real, late);
             send(
                     socket,
-                    author.frames(1, Signer.cut(1, ByteString.copyFromUtf8("no body")))
+                    author.frames(1, Signer.cut(1, ByteString.copyFromUtf8("no body"), Content.PLAIN))
                             .get(0));
             send(socket, message(author, 2, "last"));
             assertEquals("restarted", next(news));
@@ -150,6 +167,40 @@ class HostilePartnerTest {
             assertInstanceOf(TopicGap.class, news.poll(Await.DEADLINE), "for the malformed batch");
             assertEquals("last", next(news));
             assertNull(node.traffic().rejected().get("peer-failed"));
+        }
+    }
+
+    /** After a partition, a restarted source may be reached before the partners that have kept the end of its earlier run. */
+    @Test
+    void aLateBatchOfAnEarlierRunIsAGapOnlyIfItsMessagesArePlain() throws Exception {
+        NodeSettings source = settings("source");
+        Author author = new Author(source.credentials().identity(), OVERLAY);
+        try (Node node = Node.start(settings("subscriber"));
+                NodeTransport partner = connect(source, node.endpoint(), node.id())) {
+            node.follow(TopicRules.parse("news from all"));
+            Subscription news = node.subscribe("news");
+            Await.until("the link", () -> !node.linkHealth().isEmpty(), node::traffic);
+            author.clockMillis = System.currentTimeMillis();
+            MessageFrame lateDurable = durable(author, 1, "in the log");
+            MessageFrame latePlain = message(author, 4, "nowhere else");
+            MessageLinks.Secured socket = send(partner, node, durable(author, 0, "before"));
+            assertEquals("before", next(news));
+
+            author.incarnation++;
+            CountDownLatch missed = new CountDownLatch(1);
+            node.topics().watch(event -> {
+                if (event.kind() == MessageEvent.Kind.MISSED) {
+                    missed.countDown();
+                }
+            });
+            send(socket, message(author, 0, "restarted"));
+            assertEquals("restarted", next(news));
+            send(socket, lateDurable);
+            assertTrue(missed.await(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS));
+            send(socket, message(author, 1, "no gap"));
+            assertEquals("no gap", next(news));
+            send(socket, latePlain);
+            assertInstanceOf(TopicGap.class, news.poll(Await.DEADLINE));
         }
     }
 }
