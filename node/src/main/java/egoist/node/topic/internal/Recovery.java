@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Brings this node up to date with each source: first the pages of its log, then its wills, then its retained messages. In
@@ -96,14 +97,14 @@ final class Recovery {
     }
 
     /** Returns since when any subscriber wants the messages of a source. */
-    long sinceMillis(SourceRun source) {
-        RuleHistory.Period rule = history.since("#", source::isIn);
+    long sinceMillis(Predicate<Audience> hasSource) {
+        RuleHistory.Period rule = history.since("#", hasSource);
         return sinceMillis(rule == null ? history.wanted() : rule);
     }
 
     /** Returns the age above which this node certainly wants no message of a source. */
     long maxAgeMillis(SourceRun source) {
-        return clock.age(sinceMillis(source)).mostMillis();
+        return clock.age(sinceMillis(source::isIn)).mostMillis();
     }
 
     /** Sends a request, with whether it is only for the end of the log. */

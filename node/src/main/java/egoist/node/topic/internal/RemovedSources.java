@@ -155,7 +155,7 @@ final class RemovedSources {
         long now = recovery.clock.millis();
         // A member that has left in order may have returned, and its new record is refused once the removal is known.
         long doubtedSince = Math.max(
-                recovery.sinceMillis(new SourceRun(origin, surroundings)),
+                recovery.sinceMillis(audiencesOf(origin)),
                 recovery.clock.olderThan(met ? NEAR_MILLIS : removal.maxAgeMillis()));
         if ((met && !owesNothing(id)) || outages.latestMillis() >= doubtedSince) {
             addGap(origin);
@@ -164,11 +164,15 @@ final class RemovedSources {
         }
     }
 
-    private void addGap(Origin origin) {
+    /** The name may refer to its next holder already, or to nobody if this node has never met the member. */
+    private Predicate<Audience> audiencesOf(Origin origin) {
         SourceRun source = new SourceRun(origin, surroundings);
-        // The name may refer to its next holder already.
-        Predicate<Audience> hasSource = audience -> source.isIn(audience)
+        return audience -> source.isIn(audience)
                 || audience.admits(word -> NameMatching.key(word).equals(NameMatching.key(origin.name())));
+    }
+
+    private void addGap(Origin origin) {
+        Predicate<Audience> hasSource = audiencesOf(origin);
         recovery.subscriptions.addGap(
                 origin, TopicGap.UNKNOWN, filter -> recovery.intake.rules().accepts(filter, hasSource));
     }
