@@ -47,7 +47,7 @@ public final class DurableFiles {
      * @throws IOException if that fails; the message names the file, which is unchanged
      */
     public static void write(Path file, byte[] contents, Readers readers) throws IOException {
-        Path target = Files.isSymbolicLink(file) ? file.toRealPath() : file.toAbsolutePath();
+        Path target = target(file);
         Path fresh = target.resolveSibling(target.getFileName() + UNFINISHED);
         Path directory = target.getParent();
         if (directory == null) {
@@ -75,6 +75,15 @@ public final class DurableFiles {
             throw named;
         }
         force(directory);
+    }
+
+    /**
+     * Returns the absolute path that {@link #write} replaces, which is the target of a symbolic link.
+     *
+     * @throws IOException if that target is missing, or root must not follow one of the links that lead to it
+     */
+    public static Path target(Path file) throws IOException {
+        return SymbolicLinks.follow(file);
     }
 
     private static FileChannel create(Path file, Readers readers) throws IOException {

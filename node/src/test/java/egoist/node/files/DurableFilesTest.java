@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import egoist.node.files.internal.FileChanges;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +58,56 @@ class DurableFilesTest {
         DurableFiles.write(link, TEXT, DurableFiles.Readers.EVERYONE);
         assertTrue(Files.isSymbolicLink(link));
         assertEquals("secret\n", Files.readString(real));
+    }
+
+    /** Gives a file or a link to a user. Only root can do that. */
+    private static Path give(Path file, int uid) throws IOException {
+        assumeTrue(System.getProperty("user.name").equals("root"), "only root can change owners");
+        return Files.setAttribute(file, "unix:uid", uid, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    private Path link(String name, Path target, int uid) throws IOException {
+        return give(Files.createSymbolicLink(directory.resolve(name), target.getFileName()), uid);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 0, 0, true",
+        "0, 0, 4001, true",
+        "4001, 4001, 4001, true",
+        "0, 4001, 4001, true",
+        "4001, 0, 0, false",
+        "0, 4001, 0, false",
+        "4001, 4001, 4002, false"
+    })
+    void rootFollowsOnlyItsOwnLinksAndThoseOfTheTargetsOwner(int first, int second, int owner, boolean follows)
+            throws Exception {
+        Path real = give(Files.writeString(directory.resolve("real"), "old"), owner);
+        Path link = link("first", link("second", real, second), first);
+        if (follows) {
+            DurableFiles.write(link, TEXT, DurableFiles.Readers.EVERYONE);
+        } else {
+            IOException refusal = assertThrows(
+                    IOException.class, () -> DurableFiles.write(link, TEXT, DurableFiles.Readers.EVERYONE));
+            assertTrue(refusal.getMessage().contains("symbolic link, because it belongs to 4001"), refusal::getMessage);
+        }
+        assertEquals(follows ? "secret\n" : "old", Files.readString(real));
+        assertEquals(List.of("first", "real", "second"), names());
+    }
+
+    @Test
+    void rootUndoesNothingThroughAnotherUsersLink() throws Exception {
+        Path real = Files.writeString(directory.resolve("real"), "the same");
+        Path file = give(Files.writeString(directory.resolve("nodes"), "the same"), 4001);
+        List<String> warnings = new ArrayList<>();
+        try (FileChanges changes = new FileChanges(warnings::add)) {
+            changes.watch(file);
+            Files.delete(file);
+            Path link = link("nodes", real, 4001);
+            assertThrows(IOException.class, () -> changes.watch(link));
+        }
+        assertEquals(0, Files.getAttribute(real, "unix:uid"));
+        assertEquals(1, warnings.size());
     }
 
     @Test

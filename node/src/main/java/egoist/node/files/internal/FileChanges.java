@@ -50,7 +50,7 @@ public final class FileChanges implements AutoCloseable {
         }
         for (Path file : files) {
             if (Files.isRegularFile(file)) {
-                byte[] contents = Files.readAllBytes(file);
+                byte[] contents = Files.readAllBytes(DurableFiles.target(file));
                 FileTime modified = Files.getLastModifiedTime(file);
                 PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
                 PosixFileAttributes attributes = view == null ? null : view.readAttributes();
@@ -87,7 +87,8 @@ public final class FileChanges implements AutoCloseable {
             Files.setLastModifiedTime(file, modified); // a class archive fits only a jar of the same time
         }
         if (before != null) {
-            PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+            PosixFileAttributeView view = Files.getFileAttributeView(
+                    DurableFiles.target(file), PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
             PosixFileAttributes now = view.readAttributes();
             if (!now.permissions().equals(before.permissions())) {
                 view.setPermissions(before.permissions());

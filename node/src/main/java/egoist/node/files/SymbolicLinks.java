@@ -1,0 +1,46 @@
+package egoist.node.files;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+
+/**
+ * Follows the symbolic link in place of a file that is about to be written. Root also writes into the service's folder, whose owner
+ * could redirect that to any file of the machine. Root therefore follows only its own links, and those that belong to their target's owner.
+ */
+final class SymbolicLinks {
+    private static final String ROOT = "root";
+
+    private SymbolicLinks() {}
+
+    static Path follow(Path file) throws IOException {
+        if (!Files.isSymbolicLink(file)) {
+            return file.toAbsolutePath();
+        }
+        Path target = file.toRealPath();
+        if (ROOT.equals(System.getProperty("user.name"))
+                && file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Path link = file;
+            do {
+                check(link, target);
+                link = link.resolveSibling(Files.readSymbolicLink(link));
+            } while (Files.isSymbolicLink(link));
+        }
+        return target;
+    }
+
+    private static void check(Path link, Path target) throws IOException {
+        UserPrincipal owner = Files.getOwner(link, LinkOption.NOFOLLOW_LINKS);
+        if (!owner.getName().equals(ROOT) && !owner.equals(Files.getOwner(target, LinkOption.NOFOLLOW_LINKS))) {
+            throw new FileSystemException(
+                    link.toString(),
+                    null,
+                    "root does not write through this symbolic link, because it belongs to " + owner.getName()
+                            + ", and its target " + target
+                            + " does not. Delete the link, or if it is meant to be there, give it to root with 'chown -h root'");
+        }
+    }
+}
