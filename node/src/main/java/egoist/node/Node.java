@@ -7,6 +7,7 @@ import egoist.node.identity.GlobalId;
 import egoist.node.identity.internal.DeploymentStore;
 import egoist.node.identity.internal.RevocationList;
 import egoist.node.internal.LinkSettings;
+import egoist.node.internal.MqttStatus;
 import egoist.node.internal.Rollout;
 import egoist.node.state.internal.DataDirectory;
 import egoist.node.stream.Streams;
@@ -48,6 +49,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A running node: one peer, its links and its threads. Safe for use by many threads. */
 public final class Node implements NodeView, AutoCloseable {
@@ -70,6 +73,9 @@ public final class Node implements NodeView, AutoCloseable {
     private final PolicyChange policyChange;
     private final OwnMachine machine;
     private final SnapshotKeeper snapshots;
+    private volatile Consumer<Boolean> onLeave =
+            restarts -> new Thread(() -> leave(LEAVE_TIMEOUT, restarts), "egoist leaving").start();
+    private volatile Supplier<Optional<MqttStatus>> mqtt = Optional::empty;
     private volatile boolean leaving;
     private volatile boolean closed;
 
@@ -532,6 +538,26 @@ public final class Node implements NodeView, AutoCloseable {
     }
 
     /**
+     * Connects the node to the command that runs it.
+     *
+     * @param onLeave takes over {@link #leave(boolean)}, so that the process exits with the node
+     * @param mqtt the state of the command's MQTT listener
+     * @hidden
+     */
+    @Internal
+    public void runBy(Consumer<Boolean> onLeave, Supplier<Optional<MqttStatus>> mqtt) {
+        this.onLeave = onLeave;
+        this.mqtt = mqtt;
+    }
+
+    /** @hidden */
+    @Internal
+    @Override
+    public Optional<MqttStatus> mqtt() {
+        return mqtt.get();
+    }
+
+    /**
      * Returns why this node should be closed and started again, which is how it recovers from a start with a clock that was
      * wrong by more than a day, or behind its last run after a restore. {@code egoist node start} does so by itself.
      */
@@ -561,7 +587,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public void leave(boolean restarts) {
-        new Thread(() -> leave(LEAVE_TIMEOUT, restarts), "egoist leaving").start();
+        onLeave.accept(restarts);
     }
 
     /** Leaves the overlay permanently, see {@link #leave(Duration, boolean)}. */

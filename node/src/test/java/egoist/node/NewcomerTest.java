@@ -3,7 +3,6 @@ package egoist.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import egoist.node.client.internal.ApiClient;
-import egoist.node.daemon.internal.LeavingView;
 import egoist.node.fleet.internal.JoinWait;
 import egoist.node.fleet.internal.NodeRunner;
 import egoist.node.http.About;
@@ -104,7 +103,7 @@ class NewcomerTest {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.quick(1))) {
             Node first = overlay.start(overlay.settings(1).withBootstraps(List.of()));
             Feed feed = new Feed(1000);
-            var unused = new OverlayWatch(new LeavingView(first, restarts -> {}), feed);
+            var unused = new OverlayWatch(first, feed);
             overlay.start(overlay.settings(2).withBootstraps(List.of(overlay.endpoint(1))));
             overlay.await("an event", Await.DEADLINE, () -> arrival(feed).isPresent());
             assertEquals(Optional.of("member-joined n2"), arrival(feed));

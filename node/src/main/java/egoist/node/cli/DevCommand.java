@@ -13,7 +13,6 @@ import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.NodeFormat;
 import egoist.node.config.internal.ConfigSource;
-import egoist.node.daemon.internal.LeavingView;
 import egoist.node.demo.internal.DevMessages;
 import egoist.node.demo.internal.DevStreams;
 import egoist.node.demo.internal.RecipeSettings;
@@ -38,6 +37,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -295,9 +295,9 @@ public final class DevCommand implements Callable<Integer> {
 
     private StatusServer startApi(Node node, Token token) {
         About about = RecipeSettings.about(node);
-        LeavingView seen = new LeavingView(node, restarts -> ended.countDown());
+        node.runBy(restarts -> ended.countDown(), Optional::empty);
         try {
-            return StatusServer.start(new Endpoint("127.0.0.1", apiPort), seen, about, token);
+            return StatusServer.start(new Endpoint("127.0.0.1", apiPort), node, about, token);
         } catch (IOException e) {
             String cause = Objects.requireNonNullElse(e.getCause(), e).getMessage();
             throw new UserError("the live map cannot listen on port " + apiPort + ": " + cause

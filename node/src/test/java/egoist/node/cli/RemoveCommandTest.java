@@ -15,7 +15,6 @@ import egoist.node.client.internal.NodeExitCodes;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.Secrets;
-import egoist.node.daemon.internal.LeavingView;
 import egoist.node.fleet.internal.LocalAuthority;
 import egoist.node.http.About;
 import egoist.node.http.StatusServer;
@@ -113,7 +112,7 @@ class RemoveCommandTest {
         NodeConfig config = config("server");
         StatusServer api = StatusServer.start(
                 config.api().listen(),
-                new LeavingView(node, restarts -> {}),
+                node,
                 new About("test", List::of, config.recipe().config()),
                 Token.keptIn(config.api().tokenFile()));
         running.add(api);

@@ -4,17 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.Endpoint;
-import egoist.node.daemon.internal.LeavingView;
 import egoist.node.http.About;
 import egoist.node.http.StatusServer;
 import egoist.node.http.Token;
 import egoist.node.view.FakeNode;
-import egoist.node.view.NodeView;
 import egoist.node.view.RouteTestPlan;
 import egoist.protocol.PeerRecipe;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.reflect.Method;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -197,19 +194,6 @@ class StreamsCommandTest {
                 .contains("needs the token"));
         assertEquals(List.of(), node.tests);
         assertTrue(failure(test("n1")).matches("(?s)1 .*it does not allow tests.*"));
-    }
-
-    /** A method with a default would otherwise answer as if the running node lacked the feature. */
-    @Test
-    void theViewOfAStartedNodeForwardsEveryMethod() throws NoSuchMethodException {
-        for (Method method : NodeView.class.getMethods()) {
-            assertEquals(
-                    LeavingView.class,
-                    LeavingView.class
-                            .getMethod(method.getName(), method.getParameterTypes())
-                            .getDeclaringClass(),
-                    method.getName());
-        }
     }
 
     @Test

@@ -132,8 +132,8 @@ final class NodeSupervisor implements AutoCloseable {
         running = new Running(node, reload);
         About about = new About(
                 Version.text(), reload::settings, reload, config.recipe().config());
-        NodeView view = new LeavingView(node, onLeave, reload.mqtt()::status);
-        summary.started(config, node, serve(view, about, node.problemList()), view.mqtt());
+        node.runBy(onLeave, reload.mqtt()::status);
+        summary.started(config, node, serve(node, about, node.problemList()), node.mqtt());
     }
 
     /**
