@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.config.Checked;
+import egoist.files.internal.Folders;
 import egoist.sim.dataset.DataSets;
 import egoist.sim.experiment.Grid;
 import egoist.sim.program.OwnPrograms;
@@ -35,13 +36,11 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -105,7 +104,7 @@ final class VerifyCommand implements Callable<Integer> {
             try {
                 return verify(before, Manifest.spec(directory), scratch);
             } finally {
-                remove(scratch);
+                Folders.delete(scratch);
             }
         } catch (InvalidResultsException e) {
             throw new UserError(String.valueOf(e.getMessage()), e);
@@ -236,14 +235,6 @@ final class VerifyCommand implements Callable<Integer> {
                 differences.add(
                         run.treatment().policy() + " (" + run.treatment().setting() + ") seed " + run.seed()
                                 + ": fingerprint " + run.traceHash() + " then, " + now + " now");
-            }
-        }
-    }
-
-    private static void remove(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
             }
         }
     }

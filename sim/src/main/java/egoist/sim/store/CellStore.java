@@ -1,6 +1,7 @@
 package egoist.sim.store;
 
 import egoist.files.internal.AtomicFiles;
+import egoist.files.internal.Folders;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.messages.internal.DeliveryRows;
@@ -199,8 +200,8 @@ public final class CellStore {
         Files.deleteIfExists(nodeBuild(key));
         Files.deleteIfExists(otherDelays(key));
         journals(key).delete();
-        Journals.delete(deliveries(key));
-        Journals.delete(history(key));
+        Folders.delete(deliveries(key));
+        Folders.delete(history(key));
         Files.deleteIfExists(checkpoint(key));
     }
 
@@ -217,7 +218,7 @@ public final class CellStore {
                 String key = String.valueOf(folder.getFileName()).replaceFirst("\\..*", "");
                 boolean resumes = folder.equals(history(key)) && Files.exists(checkpoint(key));
                 if (!has(key) && !resumes) {
-                    Journals.delete(folder);
+                    Folders.delete(folder);
                 }
             }
         }

@@ -3,8 +3,8 @@ package egoist.sim.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.files.internal.Folders;
 import egoist.sim.Programs;
-import egoist.sim.realtime.internal.Journals;
 import egoist.sim.report.figure.Topology;
 import egoist.sim.report.results.Link;
 import egoist.sim.report.results.ResultFolder;
@@ -142,7 +142,7 @@ class MissingResultsTest {
                         .filter(line -> line.contains(",count,"))
                         .count());
         assertTrue(run(scenario, "out", "--dry-run").out().contains("2 of them finished"));
-        Journals.delete(history);
+        Folders.delete(history);
         assertTrue(Run.egoist("merge", path("a"), path("b"), "--out", path("less"))
                 .expect(4)
                 .err()

@@ -1,6 +1,7 @@
 package egoist.node.demo.internal;
 
 import egoist.config.GivenSetting;
+import egoist.files.internal.Folders;
 import egoist.node.Endpoint;
 import egoist.node.client.internal.NodePresence;
 import egoist.node.config.NodeConfig;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,22 +143,12 @@ public record TrialFolder(Path path) {
         }
         for (int attempt = 1; Files.exists(path); attempt++) {
             try {
-                deleteFiles();
+                Folders.delete(path);
             } catch (IOException e) {
                 if (attempt == ATTEMPTS) { // until then, a node may still be writing
                     throw e;
                 }
             }
-        }
-    }
-
-    private void deleteFiles() throws IOException {
-        try (Stream<Path> files = Files.walk(path)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
         }
     }
 }

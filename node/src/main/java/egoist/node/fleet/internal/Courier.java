@@ -1,5 +1,6 @@
 package egoist.node.fleet.internal;
 
+import egoist.files.internal.Folders;
 import egoist.node.Endpoint;
 import egoist.node.Node;
 import egoist.node.NodeSettings;
@@ -22,7 +23,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,12 +83,7 @@ public final class Courier {
                 node.close();
             }
         } finally {
-            try (Stream<Path> files = Files.list(data)) {
-                for (Path file : files.toList()) {
-                    Files.delete(file);
-                }
-            }
-            Files.delete(data);
+            Folders.delete(data);
         }
     }
 

@@ -1,4 +1,4 @@
-/** Writes files so that no reader sees a part of one, and protects secret files on Windows. */
+/** Writes files so that no reader sees a part of one, deletes folders, and protects secret files on Windows. */
 @NullMarked
 package egoist.files.internal;
 

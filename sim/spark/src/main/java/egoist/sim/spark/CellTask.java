@@ -1,11 +1,11 @@
 package egoist.sim.spark;
 
+import egoist.files.internal.Folders;
 import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellWatch;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
-import egoist.sim.realtime.internal.Journals;
 import egoist.sim.store.CellCodec;
 import egoist.sim.store.CellRecord;
 import egoist.sim.store.internal.CellMeasures;
@@ -111,7 +111,7 @@ final class CellTask implements FlatMapFunction<CellTask.Order, CellTask.Outcome
             Path latest = folder;
             folder = null;
             if (latest != null) {
-                Journals.delete(latest);
+                Folders.delete(latest);
             }
         }
     }

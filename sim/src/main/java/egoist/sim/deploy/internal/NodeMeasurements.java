@@ -1,6 +1,7 @@
 package egoist.sim.deploy.internal;
 
 import egoist.cli.UserError;
+import egoist.files.internal.Folders;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -55,10 +56,7 @@ public final class NodeMeasurements {
                 Files.move(fresh.resolve(file), folder.resolve(file), StandardCopyOption.REPLACE_EXISTING);
             }
         } finally {
-            for (String file : FILES) {
-                Files.deleteIfExists(fresh.resolve(file));
-            }
-            Files.deleteIfExists(fresh);
+            Folders.delete(fresh);
         }
     }
 

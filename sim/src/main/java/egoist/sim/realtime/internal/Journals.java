@@ -1,5 +1,6 @@
 package egoist.sim.realtime.internal;
 
+import egoist.files.internal.Folders;
 import egoist.journal.Replay;
 import egoist.protocol.error.internal.RefusalException;
 import java.io.BufferedReader;
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
@@ -133,17 +133,6 @@ public record Journals(Path folder) {
 
     /** Deletes the folder with all its contents. */
     public void delete() throws IOException {
-        delete(folder);
-    }
-
-    /** Deletes a folder with all its contents, if it exists. */
-    public static void delete(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(file);
-                }
-            }
-        }
+        Folders.delete(folder);
     }
 }

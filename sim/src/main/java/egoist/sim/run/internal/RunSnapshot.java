@@ -2,8 +2,8 @@ package egoist.sim.run.internal;
 
 import egoist.cli.UserError;
 import egoist.cli.internal.Terminal;
+import egoist.files.internal.Folders;
 import egoist.sim.program.OwnPrograms;
-import egoist.sim.realtime.internal.Journals;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.run.Manifest;
@@ -93,7 +93,7 @@ public final class RunSnapshot implements AutoCloseable {
     @Override
     public void close() throws IOException {
         for (Path temporary : temporaries) {
-            Journals.delete(temporary);
+            Folders.delete(temporary);
         }
     }
 }

@@ -1,5 +1,6 @@
 package egoist.sim.live.internal;
 
+import egoist.files.internal.Folders;
 import egoist.node.Node;
 import egoist.sim.churn.ChurnEvent;
 import egoist.sim.engine.internal.Crashes;
@@ -7,7 +8,6 @@ import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.live.cell.internal.CellClock;
 import egoist.sim.live.cell.internal.Moment;
 import egoist.sim.measure.Measured;
-import egoist.sim.realtime.internal.Journals;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.internal.PathChecks;
@@ -222,7 +222,7 @@ final class CellNodes implements AutoCloseable {
         }
         workers.shutdown();
         context.clock().close();
-        Journals.delete(data);
+        Folders.delete(data);
         if (interrupted) {
             Thread.currentThread().interrupt();
         }

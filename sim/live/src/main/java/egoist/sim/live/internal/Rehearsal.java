@@ -1,5 +1,6 @@
 package egoist.sim.live.internal;
 
+import egoist.files.internal.Folders;
 import egoist.node.Endpoint;
 import egoist.node.Node;
 import egoist.node.NodeLimits;
@@ -9,7 +10,6 @@ import egoist.node.identity.DenyList;
 import egoist.node.identity.Identity;
 import egoist.node.identity.OverlayKeys;
 import egoist.protocol.PeerRecipe;
-import egoist.sim.realtime.internal.Journals;
 import java.io.IOException;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
@@ -56,7 +56,7 @@ final class Rehearsal {
             throw new IllegalStateException("cannot create the key of a node", e);
         } finally {
             nodes.forEach(Node::crash);
-            Journals.delete(data);
+            Folders.delete(data);
         }
         awaitCompiler();
     }
