@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import egoist.api.internal.MemberTable;
 import egoist.node.internal.LinkSettings;
+import egoist.text.internal.Csv;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +90,7 @@ record PresentLinks(JsonNode members, JsonNode graph, JsonNode settings) {
                 String delay = withOtherMetric.contains(link.path("from").asString(""))
                         ? ""
                         : String.format(Locale.ROOT, "%.3f", link.path("cost").asLong() / 1000.0);
-                text.append(String.join(",", MemberTable.quoted(from), MemberTable.quoted(to), delay))
+                text.append(String.join(",", Csv.quoted(from), Csv.quoted(to), delay))
                         .append('\n');
                 links++;
             }

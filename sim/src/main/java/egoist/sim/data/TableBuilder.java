@@ -1,5 +1,6 @@
 package egoist.sim.data;
 
+import egoist.text.internal.Csv;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -78,9 +79,7 @@ final class TableBuilder {
                 // Long cells, such as comments, are truncated, so that an unused column cannot exceed the reader's
                 // limit on the length of a cell.
                 String text = cell.substring(0, Math.min(cell.length(), CellReader.MAX_CELL_LENGTH / 2 - 1));
-                line.append('"')
-                        .append(text.replace("\"", "\"\"").replace('\n', ' ').replace('\r', ' '))
-                        .append('"');
+                line.append(Csv.quoted(text.replace('\n', ' ').replace('\r', ' ')));
             }
         }
         return line.append('\n').toString().getBytes(StandardCharsets.UTF_8);

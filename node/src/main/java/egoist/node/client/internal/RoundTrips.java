@@ -2,6 +2,7 @@ package egoist.node.client.internal;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.text.internal.Csv;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -100,10 +101,7 @@ public record RoundTrips(List<String> names, long[][] micros) {
     public String labels() {
         StringBuilder text = new StringBuilder("index,name\n");
         for (int row = 0; row < names.size(); row++) {
-            text.append(row)
-                    .append(",\"")
-                    .append(names.get(row).replace("\"", "\"\""))
-                    .append("\"\n");
+            text.append(row).append(',').append(Csv.quoted(names.get(row))).append('\n');
         }
         return text.toString();
     }

@@ -1,5 +1,6 @@
 package egoist.api.internal;
 
+import egoist.text.internal.Csv;
 import java.util.StringJoiner;
 import tools.jackson.databind.JsonNode;
 
@@ -16,16 +17,11 @@ public final class MemberTable {
         member.path("policyOptions").forEachEntry((key, value) -> options.add(key + "=" + value.asString("")));
         return String.join(
                         ",",
-                        quoted(name),
+                        Csv.quoted(name),
                         String.valueOf(member.path("hidden").asBoolean(false)),
-                        stated ? quoted(member.path("policy").asString("")) : "",
+                        stated ? Csv.quoted(member.path("policy").asString("")) : "",
                         stated ? String.valueOf(Math.max(1, member.path("k").asInt(1))) : "",
-                        quoted(options.toString()))
+                        Csv.quoted(options.toString()))
                 + "\n";
-    }
-
-    /** Returns a text as one cell of a CSV file. */
-    public static String quoted(String text) {
-        return '"' + text.replace("\"", "\"\"") + '"';
     }
 }
