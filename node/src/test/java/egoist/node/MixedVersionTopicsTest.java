@@ -1,6 +1,7 @@
 package egoist.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -57,11 +58,10 @@ class MixedVersionTopicsTest {
                 NodeTopics topics = (NodeTopics) source.topics();
                 for (int i = 0; i < 200; i++) {
                     topics.retain("Küche 1/°C", TEXT);
-                    assertTrue(topics.publish(
-                            "news",
-                            ByteString.copyFrom(TEXT),
-                            i % 2 == 0,
-                            ByteString.copyFrom(Inbox.bytes(i % 5, i)),
+                    assertNotNull(topics.submit(
+                            new Draft("news", ByteString.copyFrom(TEXT))
+                                    .retained(i % 2 == 0)
+                                    .attributes(ByteString.copyFrom(Inbox.bytes(i % 5, i))),
                             Await.DEADLINE));
                 }
                 topics.publish("ü".repeat(512), new byte[Topics.MAX_MESSAGE_BYTES]);

@@ -77,7 +77,7 @@ public final class WallClock implements TransportClock {
         return evidence;
     }
 
-    @Override
+    /** Returns whether the clock was started above the times of an earlier run. */
     public boolean remembersEarlierRun() {
         return remembersEarlierRun;
     }

@@ -93,6 +93,7 @@ class BackgroundNodeTest {
     }
 
     @Test
+    @SuppressWarnings("try") // the directory must be locked
     void aStartGivesUpIfTheOtherNodeStays() throws Exception {
         try (DataDirectory taken = DataDirectory.open(folder.resolve("data"))) {
             BackgroundNode node = BackgroundNode.start(
@@ -101,7 +102,7 @@ class BackgroundNodeTest {
                             "--listen=127.0.0.1:0",
                             "--security.insecure=true",
                             "--protocol.drain=0s",
-                            "--data-dir=" + taken.path()),
+                            "--data-dir=" + folder.resolve("data")),
                     folder.resolve("node.log"));
             try {
                 UserError error = assertThrows(UserError.class, node::awaitStart);

@@ -59,11 +59,6 @@ public final class CallRig {
         }
 
         @Override
-        public boolean isOpen() {
-            return true;
-        }
-
-        @Override
         public void send(Outgoing frame) {
             LinkEnvelope envelope;
             try {

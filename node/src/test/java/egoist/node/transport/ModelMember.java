@@ -82,8 +82,7 @@ final class ModelMember implements FrameLinks, SecretFiles.Effects {
             return directory.local(to.id());
         }
 
-        @Override
-        public boolean isOpen() {
+        private boolean isOpen() {
             return links.get(to.id()) == this;
         }
 

@@ -121,7 +121,11 @@ class RecoveryHistoryTest {
             data = DataDirectory.open(folder.resolve("data"));
             credentials = Credentials.certified(
                     new CertificateFiles(
-                            OVERLAY, folder.resolve("node.p12"), null, folder.resolve("ca.crt"), data.path()),
+                            OVERLAY,
+                            folder.resolve("node.p12"),
+                            null,
+                            folder.resolve("ca.crt"),
+                            folder.resolve("data")),
                     DenyList.empty(),
                     this::clock);
             begin();
@@ -158,7 +162,7 @@ class RecoveryHistoryTest {
 
         private void begin() throws IOException {
             run = data.time().begin(() -> clock().toEpochMilli(), () -> nanos, event -> {});
-            node = new ModelMember(credentials, data.path(), run.clock(), network, list -> {});
+            node = new ModelMember(credentials, folder.resolve("data"), run.clock(), network, list -> {});
             node.floodRecords();
             overheard.add(node.record());
         }
@@ -295,7 +299,7 @@ class RecoveryHistoryTest {
         Machine founder = machines.get(0);
         founder.disk.set(FaultyDisk.State.HEALTHY);
         try (AuthorityFolder records = records(founder)) {
-            RevocationStore.write(founder.data.path(), records.remove(machine.name));
+            RevocationStore.write(founder.folder.resolve("data"), records.remove(machine.name));
         }
         machine.removed = true;
     }
@@ -352,7 +356,7 @@ class RecoveryHistoryTest {
         boolean remembered = false;
         for (Machine one : machines) {
             remembered |= one.isMember()
-                    && !RevocationStore.read(one.data.path(), List.of(authority.certificate()))
+                    && !RevocationStore.read(one.folder.resolve("data"), List.of(authority.certificate()))
                             .isEmpty();
         }
         for (Machine one : machines.subList(1, machines.size())) {
@@ -361,7 +365,7 @@ class RecoveryHistoryTest {
             }
             X509Certificate own = one.credentials.identity().certificate();
             try (AuthorityFolder records = records(founder)) {
-                records.learn(RenewalIssuer.recorded(founder.data.path()), List.of());
+                records.learn(RenewalIssuer.recorded(founder.folder.resolve("data")), List.of());
                 records.learn(List.of(own), List.of());
                 if (one.isMember() && records.certificates(one.name).stream().noneMatch(this::isUsable)) {
                     history.add("ca renew --name " + one.name);

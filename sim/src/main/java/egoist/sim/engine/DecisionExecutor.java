@@ -122,11 +122,6 @@ final class DecisionExecutor implements AutoCloseable {
         remove(ticket).cancel(false);
     }
 
-    /** Returns the number of decisions submitted and not yet taken. */
-    int pending() {
-        return tickets.pending();
-    }
-
     @Override
     public void close() {
         if (workers != null) {

@@ -62,9 +62,4 @@ final class DecisionTickets {
     int end() {
         return end;
     }
-
-    /** Returns the number of tickets in use. */
-    int pending() {
-        return end - freeCount;
-    }
 }

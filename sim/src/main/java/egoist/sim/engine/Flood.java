@@ -123,9 +123,4 @@ final class Flood {
             firstStep[peer] = UNKNOWN;
         }
     }
-
-    /** Returns the memory used by the arrays, in bytes. */
-    long bytes() {
-        return 8L * (seen.length + alerted.length) + 2L * firstStep.length;
-    }
 }

@@ -312,16 +312,6 @@ final class InFlight {
         return slotsUsed - FIRST_SLOT - freeSlotCount;
     }
 
-    /** Returns the memory used by the arrays in bytes, excluding the messages. */
-    long bytes() {
-        long bytes = ended.stream().mapToLong(Flood::bytes).sum();
-        for (Flood flood : floods) {
-            bytes += flood == null ? 0 : flood.bytes();
-        }
-        bytes += 4L * (messages.length + floods.length + slots.length);
-        return bytes + 4L * (freeSlots.length + slotOfOrigin.length + idle.length);
-    }
-
     private int allocate(Message message) {
         int slot;
         if (freeSlotCount > 0) {

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,9 +89,9 @@ final class LargeGameModel {
     private final int widest;
 
     private final boolean honest;
-    private final List<Part> parts;
+    final List<Part> parts;
     /** The peers' work in the game that provides the first links; empty if there is none. */
-    private final List<Part> before;
+    final List<Part> before;
 
     /**
      * Peers that decide alike.
@@ -102,7 +101,7 @@ final class LargeGameModel {
      * @param joins whether the peers decide among all others in the first epoch, even if {@code constant} is set
      * @param decision the work of a decision among all peers
      */
-    private record Part(WiringPolicy policy, double share, boolean constant, boolean joins, Decision decision) {
+    record Part(WiringPolicy policy, double share, boolean constant, boolean joins, Decision decision) {
         /** Returns the rule by which the peers decide on shared vectors, or null if they do not. */
         @Nullable
         LandmarkRule sharedVectors() {
@@ -176,11 +175,6 @@ final class LargeGameModel {
             parts.add(new Part(policy, each.share(), plan.constantTime(policy), plan.grows(), decision));
         }
         return parts;
-    }
-
-    /** Returns whether the predicted time of all decisions is linear in the number of peers. */
-    boolean isLinear() {
-        return Stream.concat(parts.stream(), before.stream()).allMatch(part -> part.constant && !part.joins);
     }
 
     double seconds() {

@@ -77,7 +77,9 @@ final class ModeSupport {
         /** The scenarios to which its notes apply. */
         Predicate<Scenario> noted = scenario -> true;
 
-        private @Nullable Row general;
+        @Nullable
+        Row general;
+
         private @Nullable Code code;
         private @Nullable Function<SettingUses, String> advice;
 
@@ -142,14 +144,6 @@ final class ModeSupport {
                             use.path(),
                             use.subject() + " cannot run in " + kind.text + ": " + refusals.get(kind),
                             List.of(advice == null ? usual : advice.apply(scenario))));
-        }
-
-        /** Returns "refused", "ignored" or "yes". */
-        String support(RunKind kind) {
-            if (refusals.containsKey(kind)) {
-                return "refused";
-            }
-            return notes.containsKey(kind) ? "ignored" : general == null ? "yes" : general.support(kind);
         }
     }
 

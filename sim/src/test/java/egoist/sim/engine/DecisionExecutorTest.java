@@ -9,6 +9,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.KRandom;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,13 +18,14 @@ class DecisionExecutorTest {
     @ValueSource(ints = {1, 2, 3})
     void anyNumberOfThreadsGivesTheSameAnswers(int threads) {
         KRandom policy = new KRandom();
-        try (DecisionExecutor decisions = new DecisionExecutor(policy, threads, new DecisionTickets())) {
+        DecisionTickets issued = new DecisionTickets();
+        try (DecisionExecutor decisions = new DecisionExecutor(policy, threads, issued)) {
             int[] tickets = new int[100];
             for (int round = 0; round < 3; round++) {
                 for (int i = 0; i < tickets.length; i++) {
                     tickets[i] = decisions.begin(problem(round * 1_000 + i), i, i + round);
                 }
-                assertEquals(tickets.length, decisions.pending());
+                assertEquals(tickets.length, pending(issued));
                 for (int i = tickets.length - 1; i >= 0; i--) {
                     assertEquals(i, decisions.peer(tickets[i]));
                     assertEquals(i + round, decisions.life(tickets[i]));
@@ -34,7 +36,7 @@ class DecisionExecutorTest {
                         assertEquals(expected, decisions.take(tickets[i]).links());
                     }
                 }
-                assertEquals(0, decisions.pending());
+                assertEquals(0, pending(issued));
             }
         }
     }
@@ -71,5 +73,11 @@ class DecisionExecutorTest {
         costs[0] = PathAlgebra.NO_LINK;
         return new WiringProblem(
                 0, 4, PathAlgebra.ADDITIVE, new Overlay(20, 4), costs, members, null, null, Wiring.EMPTY, seed);
+    }
+
+    private static long pending(DecisionTickets tickets) {
+        return IntStream.range(0, tickets.end())
+                .filter(ticket -> tickets.problem(ticket) != null)
+                .count();
     }
 }

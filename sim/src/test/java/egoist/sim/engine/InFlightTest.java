@@ -1,5 +1,6 @@
 package egoist.sim.engine;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -9,14 +10,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Ping;
+import java.lang.reflect.Array;
+import java.lang.reflect.Modifier;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 class InFlightTest {
     private final InFlight inFlight = new InFlight(200, false);
@@ -149,7 +154,7 @@ class InFlightTest {
                     entry.getValue().set(peer);
                 }
             }
-            most = Math.max(most, inFlight.bytes());
+            most = Math.max(most, elements(inFlight));
             if (step % 100 == 0) {
                 expected.forEach((slot, seen) -> {
                     BitSet actual = new BitSet();
@@ -160,7 +165,7 @@ class InFlightTest {
                 });
             }
         }
-        assertTrue(inFlight.bytes() < most, "seed " + seed + ": " + inFlight.bytes() + " of " + most);
+        assertTrue(elements(inFlight) < most, "seed " + seed + ": " + elements(inFlight) + " of " + most);
     }
 
     @Test
@@ -188,9 +193,9 @@ class InFlightTest {
             inFlight.removeCopy(send(announcement(0, round)));
             assertEquals(1, inFlight.size());
         }
-        long bytes = inFlight.bytes();
+        long before = elements(inFlight);
         send(new Ping(1));
-        assertEquals(bytes, inFlight.bytes());
+        assertEquals(before, elements(inFlight));
     }
 
     private int send(Message message) {
@@ -201,5 +206,24 @@ class InFlightTest {
 
     private static Announcement announcement(int origin, long sequence) {
         return new Announcement(origin, 1, sequence, false, new int[] {300, 301}, new int[] {10, 20}, new boolean[2]);
+    }
+
+    /** Measures memory as the number of elements in the arrays and lists of an {@link InFlight} and of its floods. */
+    private static long elements(Object value) {
+        if (value instanceof InFlight || value instanceof Flood) {
+            return Stream.of(value.getClass().getDeclaredFields())
+                    .filter(field -> !Modifier.isStatic(field.getModifiers())
+                            && !field.getType().isPrimitive())
+                    .mapToLong(field -> elements(assertDoesNotThrow(() ->
+                            ReflectionSupport.tryToReadFieldValue(field, value).get())))
+                    .sum();
+        }
+        if (value instanceof List<?> list) {
+            return elements(list.toArray());
+        }
+        long inner = value instanceof Object[] array
+                ? Stream.of(array).mapToLong(InFlightTest::elements).sum()
+                : 0;
+        return value != null && value.getClass().isArray() ? inner + Array.getLength(value) : 0;
     }
 }

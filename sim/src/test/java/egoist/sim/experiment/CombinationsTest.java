@@ -138,9 +138,8 @@ class CombinationsTest {
         if (scenario.largeGame(cell.peers())) {
             boolean linear = mostMembers.get() < cell.peers();
             // The sampled start is quadratic, and its policy is not observed.
-            boolean sampled = text.contains("start: sampled") && !new LargeGameModel(grid, cell).isLinear();
-            assertTrue(
-                    sampled || linear == new LargeGameModel(grid, cell).isLinear(), "linear: " + linear + "\n" + text);
+            boolean sampled = text.contains("start: sampled") && !isLinear(grid, cell);
+            assertTrue(sampled || linear == isLinear(grid, cell), "linear: " + linear + "\n" + text);
         }
     }
 
@@ -195,7 +194,7 @@ class CombinationsTest {
                 .value()));
         Cell cell = grid.cells().get(0);
         Outcome run = outcome(grid, cell);
-        assertTrue(mostMembers.get() < 30 && new LargeGameModel(grid, cell).isLinear(), "" + mostMembers);
+        assertTrue(mostMembers.get() < 30 && isLinear(grid, cell), "" + mostMembers);
         checkLinks(grid.scenario(cell), cell, run, text);
         assertTrue(run.result.samples().get(2).costs().pathMean()
                 < run.result.samples().get(0).costs().pathMean());
@@ -266,5 +265,12 @@ class CombinationsTest {
                 all.churns(),
                 all.faults(),
                 all.applications()));
+    }
+
+    /** Returns whether the predicted time of all decisions is linear in the number of peers. */
+    private static boolean isLinear(Grid grid, Cell cell) {
+        LargeGameModel model = new LargeGameModel(grid, cell);
+        return Stream.concat(model.parts.stream(), model.before.stream())
+                .allMatch(part -> part.constant() && !part.joins());
     }
 }

@@ -50,9 +50,16 @@ class ModeSupportTest {
         assertEquals(expected.toString(), Files.readString(page), "run this test with -Degoist.golden=write");
     }
 
+    private static String support(ModeSupport.Row row, RunKind kind) {
+        if (row.refusals.containsKey(kind)) {
+            return "refused";
+        }
+        return row.notes.containsKey(kind) ? "ignored" : row.general == null ? "yes" : support(row.general, kind);
+    }
+
     private static String kinds(ModeSupport.Row row, String support) {
         return SHOWN.stream()
-                .filter(kind -> row.support(kind).equals(support))
+                .filter(kind -> support(row, kind).equals(support))
                 .map(kind -> kind.name().toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining(", "));
     }
@@ -127,7 +134,7 @@ class ModeSupportTest {
             String outcome = said.contains(" cannot run in ")
                     ? "refused"
                     : said.contains(kind.text + " does not use") ? "ignored" : read.ok() ? "yes" : "invalid";
-            assertEquals(row.support(kind), outcome, kind + ": " + said);
+            assertEquals(support(row, kind), outcome, kind + ": " + said);
         }
     }
 

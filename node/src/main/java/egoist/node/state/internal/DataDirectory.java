@@ -131,10 +131,6 @@ public final class DataDirectory implements AutoCloseable {
         return time;
     }
 
-    public Path path() {
-        return path;
-    }
-
     @Override
     public synchronized void close() {
         try {

@@ -61,20 +61,11 @@ public final class EntryStream extends StreamEnd {
             int service,
             long number,
             @Nullable StreamRoute pinned) {
-        public Request(GlobalId exit, int service, long number, boolean directOnly) {
-            this(exit, service, number, directOnly ? Way.DIRECT : null);
-        }
-
         /** Returns the frame that opens or resumes the stream. */
         Output frame(FrameType type) {
             ByteBuffer body = ByteBuffer.allocate(Short.BYTES + Long.BYTES);
             return Output.of(
                     type, body.putShort((short) service).putLong(number).array());
-        }
-
-        /** Returns whether relays are forbidden. */
-        public boolean directOnly() {
-            return Way.DIRECT.equals(pinned);
         }
     }
 

@@ -56,7 +56,7 @@ public final class StreamMemory {
     private final long heapBytes;
     private final Deque<byte[]> spare = new ArrayDeque<>();
     private long replayLimit;
-    private long replayBytes;
+    long replayBytes;
     private int bulkStreams;
     private int ticksWithoutBulk;
     private volatile boolean crowded;
@@ -130,10 +130,6 @@ public final class StreamMemory {
      */
     void charge(long bytes) {
         replayBytes += bytes;
-    }
-
-    long replayBytes() {
-        return replayBytes;
     }
 
     /**

@@ -159,12 +159,6 @@ public final class NodeTopics implements Topics, SourceLag.Reporter, AutoCloseab
                 .copy();
     }
 
-    /** Publishes or retains a message with up to 8 KiB of {@link Delivery#attributes}. Returns false on a timeout. */
-    public boolean publish(String topic, ByteString payload, boolean retain, ByteString attributes, Duration timeout)
-            throws InterruptedException {
-        return submit(new Draft(topic, payload).retained(retain).attributes(attributes), timeout) != null;
-    }
-
     /**
      * Publishes a message, or returns null on a timeout. The future completes when a durable message is stored, on the
      * store's thread, and at once for another one. If it fails with an {@link java.io.IOException}, nobody gets the message.

@@ -15,7 +15,6 @@ import egoist.protocol.forwarding.internal.Interest;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -333,11 +332,6 @@ final class Positions {
     /** Returns a number that changes whenever something of a source's log arrives. */
     long progress(GlobalId id) {
         return source(id).position + source(id).requests.receivedParts();
-    }
-
-    /** Returns the sources that are known to have published durable messages. */
-    List<GlobalId> logging() {
-        return sources.keySet().stream().filter(this::logs).toList();
     }
 
     /** Takes a page that holds only a referral. */

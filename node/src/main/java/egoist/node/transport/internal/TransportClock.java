@@ -40,8 +40,5 @@ public interface TransportClock {
     /** Records whether the steady clock or the machine's clock is closer to another node's time. */
     void compare(long otherMillis);
 
-    /** Returns whether the clock was started above the times of an earlier run. */
-    boolean remembersEarlierRun();
-
     ClockEvidence evidence();
 }

@@ -11,6 +11,7 @@ import egoist.node.mqtt.internal.MqttWire.Attributes;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.StoreLimits;
+import egoist.node.topic.internal.Draft;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -324,7 +325,8 @@ class MqttSessionTest extends OneServer {
                 Attributes.newBuilder().setQos(-1).build().toByteString(),
                 Attributes.newBuilder().setContentType("\0").build().toByteString(),
                 Attributes.newBuilder().addUserProperties("no value").build().toByteString())) {
-            rig.context.topics.publish("t", ByteString.EMPTY, false, attributes, Await.DEADLINE);
+            var unused =
+                    rig.context.topics.submit(new Draft("t", ByteString.EMPTY).attributes(attributes), Await.DEADLINE);
             reader.expect("30 't' 00");
         }
     }

@@ -21,10 +21,11 @@ class DataDirectoryTest {
     }
 
     @Test
+    @SuppressWarnings("try") // the directory must be locked
     void onlyOneNodeCanLockIt() throws Exception {
         Path data = directory.resolve("deep/down");
         try (DataDirectory first = DataDirectory.open(data)) {
-            assertEquals(data, first.path());
+            assertTrue(Files.isDirectory(data));
             String told = mistake(data);
             assertTrue(told.contains("another node runs on the data directory " + data), told);
             assertTrue(told.contains("process " + ProcessHandle.current().pid()), told);

@@ -203,7 +203,7 @@ class PathStreamsTest {
             network.run(1);
         }
         network.run(10);
-        assertTrue(memory.replayBytes() <= pairs.size() * 2 * StreamMemory.OWN_WINDOW, memory.replayBytes() + " bytes");
+        assertTrue(memory.replayBytes <= pairs.size() * 2 * StreamMemory.OWN_WINDOW, memory.replayBytes + " bytes");
         network.await("the end", 300, () -> pairs.stream().allMatch(Pair::isDone));
         pairs.forEach(pair -> assertEquals(new Observed(2_000_000, Ending.END), pair.client.observed()));
     }

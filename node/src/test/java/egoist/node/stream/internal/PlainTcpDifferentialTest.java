@@ -257,7 +257,7 @@ class PlainTcpDifferentialTest {
                         .map(Trial::forwarded)
                         .allMatch(pair ->
                                 pair.atEntry.outcome != null && (pair.atExit == null || pair.atExit.outcome != null)));
-        assertEquals(0, network.entry.memory.replayBytes() + network.exit.memory.replayBytes(), "leaked buffers");
+        assertEquals(0, network.entry.memory.replayBytes + network.exit.memory.replayBytes, "leaked buffers");
     }
 
     /** Makes every route slow enough to limit the larger transfers, and changes each rate now and then. */

@@ -78,7 +78,7 @@ class SendWindowTest {
             ticks.add(() -> window.trim(replay.end(), true));
             ticks.forEach(Runnable::run);
         }
-        assertTrue(memory.replayBytes() < 20L << 20, memory.replayBytes() + " bytes are kept");
+        assertTrue(memory.replayBytes < 20L << 20, memory.replayBytes + " bytes are kept");
         assertEquals(0, typed.start(), "a session keeps its keystrokes");
     }
 }

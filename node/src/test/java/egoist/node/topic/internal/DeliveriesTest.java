@@ -13,6 +13,7 @@ import egoist.node.topic.TopicGap;
 import egoist.node.topic.TopicItem;
 import egoist.node.topic.TopicMessage;
 import egoist.node.topic.internal.forwarding.HeapShare;
+import egoist.node.topic.internal.message.Bodies;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.Content;
 import java.time.Duration;
@@ -36,7 +37,7 @@ class DeliveriesTest {
     }
 
     private static Body body(String topic, long number) {
-        return new Body(List.of(new Body.Entry(topic, number, ByteString.copyFrom(new byte[3000]))));
+        return Bodies.of(List.of(new Body.Entry(topic, number, ByteString.copyFrom(new byte[3000]))));
     }
 
     private static String read(Subscription subscription) throws InterruptedException {

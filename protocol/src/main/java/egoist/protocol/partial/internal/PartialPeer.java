@@ -396,14 +396,6 @@ public final class PartialPeer implements OverlayPeer {
         return table.wiring(PartnerTable.CARRYING);
     }
 
-    /**
-     * Returns the peers of {@link #carrying}, in any order. The caller must not modify the array, which is the same
-     * until {@link Environment#floodTargetsChanged} reports a change.
-     */
-    public int[] partners() {
-        return table.carrying();
-    }
-
     /** Returns the peers at the other end of any open link, in either direction. */
     public int[] allPartners() {
         return table.peers(PartnerTable.OPEN | PartnerTable.INCOMING);

@@ -58,8 +58,8 @@ class PartialPoliciesTest {
         int most = policy(policy).mostLinks(world.degree(0));
         for (int id : world.present()) {
             assertEquals(world.degree(id), world.peer(id).wiring().size(), "peer " + id);
-            assertTrue(most == 0 || world.peer(id).partners().length <= most);
-            for (int partner : world.peer(id).partners()) {
+            assertTrue(most == 0 || world.peer(id).carrying().toArray().length <= most);
+            for (int partner : world.peer(id).carrying().toArray()) {
                 assertEquals(world.delay(id, partner), world.peer(id).linkCost(partner));
             }
         }
@@ -101,8 +101,10 @@ class PartialPoliciesTest {
                     .map(other -> world.delay(id, other))
                     .min()
                     .orElseThrow();
-            found +=
-                    Arrays.stream(world.peer(id).partners()).anyMatch(other -> world.delay(id, other) == least) ? 1 : 0;
+            found += Arrays.stream(world.peer(id).carrying().toArray())
+                            .anyMatch(other -> world.delay(id, other) == least)
+                    ? 1
+                    : 0;
             longest += Arrays.stream(world.peer(id).wiring().toArray())
                     .map(other -> world.delay(id, other))
                     .max()
@@ -161,7 +163,8 @@ class PartialPoliciesTest {
                 .map(other -> world.delay(0, other))
                 .sorted()
                 .toArray();
-        assertTrue(Arrays.stream(world.peer(0).partners()).anyMatch(other -> world.delay(0, other) == delays[0]));
+        assertTrue(Arrays.stream(world.peer(0).carrying().toArray())
+                .anyMatch(other -> world.delay(0, other) == delays[0]));
         assertEquals(2, world.peer(0).wiring().size());
         assertEquals(1, world.parts());
     }

@@ -176,7 +176,7 @@ final class PartialWorld {
         peer(to).delivered(from, message);
         if (!seen[to]) {
             seen[to] = true;
-            Arrays.stream(peer(to).partners())
+            Arrays.stream(peer(to).carrying().toArray())
                     .filter(next -> next != from)
                     .forEach(next -> after(delay(to, next), () -> flood(message, to, next, seen)));
         }
@@ -186,7 +186,7 @@ final class PartialWorld {
         Graph<Integer, DefaultWeightedEdge> graph = new SimpleDirectedWeightedGraph<>(DefaultWeightedEdge.class);
         Arrays.stream(present()).forEach(graph::addVertex);
         for (int from : present()) {
-            for (int to : peer(from).partners()) {
+            for (int to : peer(from).carrying().toArray()) {
                 if (running.containsKey(to) && passes.test(from, to)) {
                     graph.setEdgeWeight(graph.addEdge(from, to), delay(from, to));
                 }

@@ -17,7 +17,7 @@ final class RankModel {
 
     private final int needed;
     private final int words;
-    private final int[] ranks;
+    final int[] ranks;
     /** The labels of each peer, in the order of their arrival. */
     private final char[] labels;
     /** The same as a bit set of {@link #words} for each peer. */
@@ -35,10 +35,6 @@ final class RankModel {
         this.sets = new long[peers * words];
         this.holders = new int[words * Long.SIZE];
         ranks[source] = needed;
-    }
-
-    int rank(int peer) {
-        return ranks[peer];
     }
 
     /** Delivers a combination of the first {@code rank} pieces of a sender, and returns whether it is innovative. */

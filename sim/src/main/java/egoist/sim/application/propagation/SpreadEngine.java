@@ -85,14 +85,16 @@ final class SpreadEngine {
 
     /** Returns how long a message from the given source takes to each peer, and what is sent for it. */
     Spread from(int source, long startMicros) {
-        return pieced != null
-                ? inPieces(pieced, source, startMicros, !predictable)
-                : message(source, startMicros, !predictable).spread();
+        return from(source, startMicros, !predictable);
     }
 
-    private Spread inPieces(PiecedMessage.Setup setup, int source, long startMicros, boolean byModel) {
-        return new PiecedMessage(setup, Launch.alone(source, startMicros), new PieceQueues(settings, byModel, false))
-                .spread();
+    /** @param byModel whether to run the model of sending, which is always right but slower */
+    Spread from(int source, long startMicros, boolean byModel) {
+        return pieced != null
+                ? new PiecedMessage(
+                                pieced, Launch.alone(source, startMicros), new PieceQueues(settings, byModel, false))
+                        .spread()
+                : message(source, startMicros, byModel).spread();
     }
 
     /** Returns a message, not yet published, whose copies pass through queues that it shares with others. */
@@ -123,13 +125,6 @@ final class SpreadEngine {
                 new Message(Launch.alone(source, startMicros), byModel ? new SendingModel<>(settings) : null, null);
         message.publish();
         return message;
-    }
-
-    /** Returns the same as {@link #from}, but always runs the model of sending. */
-    Spread byModel(int source, long startMicros) {
-        return pieced != null
-                ? inPieces(pieced, source, startMicros, true)
-                : message(source, startMicros, true).spread();
     }
 
     /** The state of one message at all peers. */

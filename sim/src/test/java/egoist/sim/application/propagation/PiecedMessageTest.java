@@ -226,7 +226,7 @@ class PiecedMessageTest {
                     random.nextInt(2) + "ms");
             Spread spread = engine.from(0, 0);
             assertEquals(name.startsWith("gossip") ? reached(run(peers, FLOOD)) : 14, reached(spread), "seed " + seed);
-            assertEquals(text(engine.byModel(0, 0)), text(spread), "seed " + seed);
+            assertEquals(text(engine.from(0, 0, true)), text(spread), "seed " + seed);
             double least = kbytes * (downlink > 0 ? 4_000 : 1_000);
             assertTrue(
                     Arrays.stream(spread.arrivalMicros()).skip(1).allMatch(micros -> micros >= least), "seed " + seed);

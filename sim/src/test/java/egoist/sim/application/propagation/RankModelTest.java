@@ -79,16 +79,16 @@ class RankModelTest {
             List<Sent> underWay = new ArrayList<>();
             for (int step = 0; step < 20 * pieces; step++) {
                 for (int peer = 0; peer < PEERS; peer++) {
-                    assertTrue(model.rank(peer) <= real[peer].rank, "seed " + seed);
-                    countedSteps += model.rank(peer) < pieces ? 1 : 0;
+                    assertTrue(model.ranks[peer] <= real[peer].rank, "seed " + seed);
+                    countedSteps += model.ranks[peer] < pieces ? 1 : 0;
                     realSteps += real[peer].rank < pieces ? 1 : 0;
                     int[] partners = network.partners(peer, 0);
                     int to = partners.length == 0 ? 0 : partners[step % partners.length];
-                    if (real[peer].rank > 0 && model.rank(to) < pieces) {
+                    if (real[peer].rank > 0 && model.ranks[to] < pieces) {
                         underWay.add(new Sent(
                                 peer,
                                 to,
-                                model.rank(peer),
+                                model.ranks[peer],
                                 real[peer].recode(random),
                                 step + network.micros()[peer][to] % steps));
                     }

@@ -96,7 +96,7 @@ class SpreadEngineTest {
             int source = random.nextInt(20);
             for (Surroundings each : List.of(fixed, running, lossy)) {
                 String expected = text(
-                        engine(each.equals(lossy) ? lossy : running, rule, keys).byModel(source, 0));
+                        engine(each.equals(lossy) ? lossy : running, rule, keys).from(source, 0, true));
                 assertEquals(expected, text(engine(each, rule, keys).from(source, 0)), "seed " + seed);
                 assertEquals(expected, text(engine(each, rule, ample).from(source, 0)), "downlink, seed " + seed);
             }

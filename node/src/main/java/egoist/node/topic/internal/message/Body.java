@@ -181,18 +181,6 @@ public record Body(List<Entry> entries, int count) {
         }
     }
 
-    public Body(List<Entry> entries) {
-        this(entries, slots(entries));
-    }
-
-    private static int slots(List<Entry> entries) {
-        int slots = 0;
-        for (Entry entry : entries) {
-            slots += entry.slots();
-        }
-        return slots;
-    }
-
     /** Returns an upper bound on the size of a topic, both in UTF-8 and in memory. */
     public static int topicBytes(String topic) {
         for (int i = 0; i < topic.length(); i++) {

@@ -87,9 +87,4 @@ public final class ConnectionQuota {
         releaseAt(address);
         return member;
     }
-
-    /** Returns the number of reserved connections, including those still in their handshake. */
-    synchronized int taken() {
-        return taken;
-    }
 }

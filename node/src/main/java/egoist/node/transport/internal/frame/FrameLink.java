@@ -13,9 +13,6 @@ public interface FrameLink {
     /** Returns the local id of the other end. */
     int local();
 
-    /** Returns whether the connection accepts frames. */
-    boolean isOpen();
-
     /** Queues a frame for writing. */
     void send(Outgoing frame);
 

@@ -172,7 +172,7 @@ public final class Connection implements FrameLink {
         return outbox.bytes() > BACKLOG_BYTES;
     }
 
-    @Override
+    /** Returns whether the connection accepts frames. */
     public boolean isOpen() {
         return closedBecause == null && !leaving;
     }

@@ -3,6 +3,7 @@ package egoist.node.topic.internal.forwarding;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.Identity;
+import egoist.node.topic.internal.message.Bodies;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.wire.MessageFrame;
 import egoist.protocol.forwarding.internal.Batch;
@@ -42,7 +43,7 @@ final class Author implements FrameDecoder.Sources {
 
     /** Returns the frames of a batch with one message, whose number on its topic is {@code first + 1}. */
     List<MessageFrame> frames(long first, String topic, ByteString payload) {
-        return frames(first, Signer.cut(new Body(List.of(new Body.Entry(topic, first + 1, payload)))));
+        return frames(first, Signer.cut(Bodies.of(List.of(new Body.Entry(topic, first + 1, payload)))));
     }
 
     List<MessageFrame> frames(long first, Signer.Cut cut) {

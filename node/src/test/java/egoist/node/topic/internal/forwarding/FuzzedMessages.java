@@ -2,6 +2,7 @@ package egoist.node.topic.internal.forwarding;
 
 import com.google.protobuf.ByteString;
 import egoist.node.identity.Identity;
+import egoist.node.topic.internal.message.Bodies;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.MessageCounters;
 import egoist.node.wire.ChunkFrame;
@@ -37,7 +38,7 @@ public final class FuzzedMessages {
 
     private static Body body() {
         ByteString text = ByteString.copyFromUtf8("text");
-        return new Body(List.of(
+        return Bodies.of(List.of(
                 new Body.Entry("a", 1, text),
                 new Body.Entry("a", 2, text),
                 new Body.Entry("b/c", 9, text),

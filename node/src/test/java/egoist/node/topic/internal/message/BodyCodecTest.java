@@ -16,7 +16,7 @@ class BodyCodecTest {
     @Test
     void plainMessagesHaveTheEncodingOfVersion04() {
         ByteString x = ByteString.copyFromUtf8("x");
-        Body body = new Body(List.of(new Body.Entry("a", 7, x), new Body.Entry("a", 8, x)));
+        Body body = Bodies.of(List.of(new Body.Entry("a", 7, x), new Body.Entry("a", 8, x)));
         assertEquals(
                 "020161070178000178", HexFormat.of().formatHex(body.encode().toByteArray()));
     }
@@ -35,10 +35,10 @@ class BodyCodecTest {
                 }
             }
         }
-        assertSurvives(new Body(entries));
+        assertSurvives(Bodies.of(entries));
         entries.add(new Body.Entry("a b", 1, ByteString.copyFrom(new byte[Topics.MAX_MESSAGE_BYTES])));
         for (Body.Entry entry : entries) {
-            Body body = new Body(List.of(entry));
+            Body body = Bodies.of(List.of(entry));
             assertSurvives(body);
             assertTrue(body.encode().size() <= 1 + entry.maxEncodedBytes());
         }

@@ -22,7 +22,7 @@ class ConnectionQuotaTest {
         places.release();
         assertFalse(places.take(false), "what is kept is filled first");
         assertTrue(places.take(true));
-        assertEquals(16, places.taken());
+        assertFalse(places.take(true), "all are taken again");
     }
 
     @Test

@@ -17,11 +17,6 @@ public final class FakeLinks implements FrameLinks {
     /** A connection that records its frames and their kinds. */
     public record Link(int local, KnownNode node, List<String> sent, List<Outgoing> frames) implements FrameLink {
         @Override
-        public boolean isOpen() {
-            return true;
-        }
-
-        @Override
         public void send(Outgoing frame) {
             sent.add(frame.kind());
             frames.add(frame);
