@@ -8,6 +8,7 @@ import egoist.sim.report.Numbers;
 import egoist.sim.report.internal.Paragraphs;
 import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.result.ResultColumn;
 import egoist.text.internal.Shell;
 import java.util.ArrayList;
@@ -43,7 +44,11 @@ public final class AdviceText {
     private final Optional<AdviceRow> change;
     private final AdviceReasons reasons;
 
-    AdviceText(Advice advice, List<AdviceRow> meshes, JsonNode facts) {
+    /** Such as {@code mode game}; empty if the rows differ in their mode. */
+    private final String mode;
+
+    AdviceText(Advice advice, List<AdviceRow> meshes, JsonNode facts, String mode) {
+        this.mode = mode;
         this.advice = advice;
         this.meshes = meshes;
         this.facts = facts;
@@ -53,7 +58,8 @@ public final class AdviceText {
 
     /** Returns nothing unless the folder has the finished study of a real overlay. */
     public static Optional<AdviceText> of(ResultFolder folder) {
-        return AdviceRows.of(folder).map(rows -> new AdviceText(rows.advice(), rows.meshes(), rows.facts()));
+        return AdviceRows.of(folder)
+                .map(rows -> new AdviceText(rows.advice(), rows.meshes(), rows.facts(), FolderModes.described(folder)));
     }
 
     /** Returns what limits the verdict. */
@@ -187,7 +193,8 @@ public final class AdviceText {
         if (shown.stream().anyMatch(row -> row.missing() > 0)) {
             table.add("no path %", row -> percent(row.missing()).replace(" %", ""));
         }
-        return "Path cost, by policy (delay, " + today.treatment().peers() + " members, "
+        return "Path cost" + (mode.isEmpty() ? "" : ", in " + mode) + " (delay, "
+                + today.treatment().peers() + " members, "
                 + Messages.count(today.runs().size(), "seed") + ", less is better)\n"
                 + table.plain(columns == Terminal.NONE ? WIDTH : columns);
     }

@@ -85,7 +85,7 @@ class AdviceSentencesTest {
                 ? "{\"running\": {\"policy\": \"mine\", \"k\": 4, \"row_policy\": \"mine\"}}"
                 : "{}";
         AdviceRow mesh = row("full-mesh", 700, 0, 0, advice.today().runs().size(), "");
-        return new AdviceText(advice, List.of(mesh), JsonMapper.shared().readTree(facts));
+        return new AdviceText(advice, List.of(mesh), JsonMapper.shared().readTree(facts), "mode game");
     }
 
     @Test
