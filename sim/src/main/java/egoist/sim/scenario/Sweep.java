@@ -44,7 +44,6 @@ public record Sweep(Scenario base, Map<Point, Scenario> scenarios) {
     }
 
     /** Returns why the study lacks the row {@code today} although it asks for it, and what would add it. */
-    @Internal
     public Optional<String> whyNoPresentLinks() {
         return TodaysLinks.whyLeftOut(base);
     }

@@ -180,7 +180,7 @@ class PublishedDataSetsTest {
         }
         String readme = Files.readString(Path.of("../README.md"));
         for (String figure : List.of(
-                "the papers' form has [" + Math.round(100 * (1 / ratio(summary, "full-mesh", 8) - 1)) + " % longer",
+                "`best-response` has " + Math.round(100 * (1 / ratio(summary, "full-mesh", 8) - 1)) + " % longer",
                 String.format(Locale.ROOT, "Random links give %.2f times its delay", ratio(summary, "k-random", 8)))) {
             assertTrue(readme.contains(figure), figure);
         }
