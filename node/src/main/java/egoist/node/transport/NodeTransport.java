@@ -52,6 +52,7 @@ import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -270,6 +271,19 @@ public class NodeTransport implements AutoCloseable {
         return reach.isApart(node.id())
                 || reach.isUnproven(node)
                 || pinger.steadyRoundTripMicros(context.directory().local(node.id())) < 0;
+    }
+
+    /** Sets one search for both purposes, which is slower, because it runs once for each member. */
+    public void searchPathsWith(BiFunction<GlobalId, Predicate<GlobalId>, List<GlobalId>> search) {
+        searchPathsWith(search, () -> {
+            Map<GlobalId, GlobalId> first = new HashMap<>();
+            for (KnownNode node : context.directory().others()) {
+                search.apply(node.id(), member -> true).stream()
+                        .findFirst()
+                        .ifPresent(relay -> first.put(node.id(), relay));
+            }
+            return first;
+        });
     }
 
     /**

@@ -67,7 +67,7 @@ public final class ResultTable {
             case TABLE -> {
                 Stream<String> unequal =
                         ResultNotes.unequalTerms(rows, policy -> false).stream().map(Note::text);
-                yield detailed(rows, Stream.concat(unequal, notes.stream()).toList(), answered, "", columns);
+                yield detailed(rows, Stream.concat(unequal, notes.stream()).toList(), answered, columns);
             }
             case CSV -> ResultFiles.summary(axes(rows), rows);
             case JSON -> json(rows, notes.isEmpty() ? Map.of() : Map.of("notes", notes));
@@ -82,6 +82,17 @@ public final class ResultTable {
                 .distinct()
                 .toList();
         return TerminalTable.of(rows, all, answered, mode, columns);
+    }
+
+    /** Formats the rows with their legend, and names no mode. */
+    public static String detailed(
+            List<Summary.Row> rows, List<String> notes, List<Answer.Setting> answered, int columns) {
+        return detailed(rows, notes, answered, "", columns);
+    }
+
+    /** Formats the rows for a pipe, and names no mode. */
+    public static String bare(List<Summary.Row> rows, List<Answer.Setting> answered) {
+        return bare(rows, answered, "");
     }
 
     /** Formats the rows for a pipe, without notes. */
