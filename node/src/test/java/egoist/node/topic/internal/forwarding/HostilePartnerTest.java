@@ -21,6 +21,7 @@ import egoist.node.topic.MessageEvent;
 import egoist.node.topic.Subscription;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.TopicMessage;
+import egoist.node.topic.internal.message.Bodies;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.Content;
 import egoist.node.topic.internal.message.DurableWire.Mark;
@@ -117,7 +118,7 @@ class HostilePartnerTest {
                         .setSequence(previous + 1)
                         .setPrevious(previous)
                         .build());
-        return author.frames(2 * previous, Signer.cut(new Body(List.of(entry)))).get(0);
+        return author.frames(2 * previous, Signer.cut(Bodies.of(List.of(entry)))).get(0);
     }
 
     private static String next(Subscription news) throws InterruptedException {
