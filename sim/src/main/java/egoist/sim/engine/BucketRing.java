@@ -3,11 +3,13 @@ package egoist.sim.engine;
 import java.util.Arrays;
 
 /**
- * A ring of FIFO lists of longs, one list for each of {@value #SIZE} consecutive time buckets. The lists are chains of
- * fixed-size chunks in one shared array, so an append is a single array store and allocates nothing once that array
+ * Stores the pending events of one level of the simulator's timing wheel ({@link EventQueue}). The ring has one FIFO
+ * list of longs for each of {@value #SIZE} consecutive time intervals, which are called buckets. Each list is a chain
+ * of fixed-size chunks in one shared array, so an append is a single array store, and allocates nothing once the array
  * has grown.
  *
- * <p>Callers address buckets by absolute number and must keep all non-empty buckets within a window of {@value #SIZE}.
+ * <p>Callers identify a bucket by its absolute number, not by its position in the ring. They must keep all non-empty
+ * buckets within a window of {@value #SIZE} consecutive numbers.
  */
 final class BucketRing {
     /** Number of buckets in the ring. */

@@ -3,8 +3,12 @@ package egoist.sim.engine;
 import egoist.protocol.annotation.Internal;
 
 /**
- * The overlay as an application sees it while sending messages over it: the current links, and the delay or loss of
- * each message. Both may change over time, and each answer depends only on the arguments of its call.
+ * Gives a simulated {@linkplain egoist.sim.application.Application application}, such as a broadcast, what it needs to
+ * send messages over the overlay: which peers are online, which links each peer has, and how long a message takes or
+ * whether it is lost.
+ *
+ * <p>Links and delays may change over time, so the caller passes the time that it asks about. The same arguments always
+ * give the same result, whatever the order of the calls.
  *
  * @hidden
  */

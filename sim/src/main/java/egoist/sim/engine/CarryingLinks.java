@@ -7,8 +7,11 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy of the links over which the peers can send, which reads only the peers that have changed. Reading all of them
- * for each check of paths would take longer than simulating them. A checkpoint omits it.
+ * Keeps an up-to-date copy of the overlay's links, for the frequent checks of whether all simulated peers can still
+ * reach each other. Reading the links of every peer for each check would take longer than simulating the peers. This
+ * class therefore reads only the peers that have joined, left or changed their links since the last check.
+ *
+ * <p>The copy is not saved in checkpoints, because it can be rebuilt from the peers.
  */
 final class CarryingLinks {
     private final Population population;

@@ -8,7 +8,14 @@ import egoist.sim.engine.internal.Crashes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Executes joins, departures and crashes. */
+/**
+ * Starts and stops simulated peers at the times that the scenario prescribes. The {@link Simulator} calls this class
+ * when a peer joins for the first time, when a peer joins or leaves because of churn, and when a fault of the type
+ * {@code crash} begins or ends.
+ *
+ * <p>A peer that joins always starts with fresh state. A peer that leaves gracefully first finishes forwarding its
+ * traffic, whereas a peer that crashes stops at once.
+ */
 final class ChurnDriver {
     final Crashes crashes;
 

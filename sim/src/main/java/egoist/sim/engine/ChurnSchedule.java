@@ -5,8 +5,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Each peer's next scheduled join or leave. The churn is known in advance, so the fast path can determine whether a
- * peer will still be online, or still offline, when a message reaches it.
+ * Stores the time at which each simulated peer will next join or leave. The simulator's {@linkplain Simulator fast
+ * path}, which saves time by not simulating messages whose effect is predictable, needs these times to know whether a
+ * receiver will be online when a message arrives. The times are available because all churn is generated before the
+ * simulation starts.
  */
 final class ChurnSchedule {
     private static final int NONE = -1;

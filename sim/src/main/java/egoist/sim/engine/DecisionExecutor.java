@@ -13,9 +13,12 @@ import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes pending rewiring decisions, optionally on worker threads. A policy is a pure function, so workers can
- * compute a decision while virtual time advances to the moment when it is due. If no worker has started by then, the
- * simulation thread computes it. The results are the same for any number of threads.
+ * Runs the neighbour selection policy ({@link WiringPolicy}) when a simulated peer has to choose its links, optionally
+ * on worker threads. Such a decision takes some simulated time, so a worker can compute it while the simulation thread
+ * handles other events. If no worker has started when the result is due, the simulation thread computes the decision
+ * itself.
+ *
+ * <p>A policy is a pure function of its input, so the results are the same for any number of threads.
  */
 final class DecisionExecutor implements AutoCloseable {
     private final WiringPolicy policy;

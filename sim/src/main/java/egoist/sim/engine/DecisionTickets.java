@@ -5,8 +5,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pending rewiring decisions. Each has a reusable number, its <em>ticket</em>, under which its problem and the
- * requesting peer are stored. This is separate from {@link DecisionExecutor} so that checkpoints can save it.
+ * Stores the pending requests of simulated peers to choose new links. Each request gets a small number, called its
+ * <em>ticket</em>, under which the policy's input ({@link WiringProblem}) and the requesting peer are stored. The event
+ * that completes the request therefore needs to hold only that number. The number is reused afterwards.
+ *
+ * <p>{@link DecisionExecutor} computes the requests. This class is separate from it because a checkpoint must save the
+ * requests, but cannot save threads.
  */
 final class DecisionTickets {
     private @Nullable WiringProblem[] problems = new @Nullable WiringProblem[16];

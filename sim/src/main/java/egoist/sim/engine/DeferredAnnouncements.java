@@ -3,14 +3,18 @@ package egoist.sim.engine;
 import egoist.protocol.Peer;
 
 /**
- * Queues, for each peer, the announcements that the fast path has stored and forwarded on its behalf but has not yet
- * reported to it.
+ * Remembers, for each simulated peer, the link-state announcements about which the peer still has to be notified. To
+ * save time, the simulator stores and forwards most announcements on a peer's behalf, without calling the peer
+ * ({@link FastPathFlooding}).
  *
- * <p><b>Invariant of the fast path:</b> an input may be deferred only if it would not make the peer send a message,
- * start a decision or set a timer before its next input, apart from what the engine does on its behalf. All deferred
- * inputs are delivered, in order, before the peer receives another input or is inspected.
+ * <p>This shortcut is correct only under two conditions:
  *
- * <p>{@link Population} enforces the second part, because all access to peers goes through it.
+ * <ol>
+ *   <li>A notification may be deferred only if it would not make the peer send another message, choose links or set a
+ *       timer before the peer's next input.
+ *   <li>All deferred notifications are delivered, in order, before the peer receives another input or is inspected.
+ *       {@link Population} enforces this condition, because all access to peers goes through it.
+ * </ol>
  */
 final class DeferredAnnouncements {
     /** Maximum number of deferred announcements per peer. */

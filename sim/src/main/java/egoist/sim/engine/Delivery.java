@@ -6,8 +6,12 @@ import egoist.protocol.message.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries messages between the peers of a simulation, and runs their roster. The default methods serve the fast path,
- * which only peers with full views have.
+ * Carries protocol messages, such as pings, between the peers of a {@link Simulator}. It also runs the simulated
+ * bootstrap server, from which joining peers get a list of other peers. The code calls that server the <em>roster</em>.
+ *
+ * <p>{@link MessageDelivery} is the implementation for simulations in which each peer knows all others.
+ * {@link DirectDelivery} is used when each peer knows only a sample of the others. The default methods support
+ * shortcuts for predictable messages, which only {@code MessageDelivery} takes.
  */
 sealed interface Delivery permits MessageDelivery, DirectDelivery {
     /** Starts the roster. */

@@ -11,11 +11,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the messages of peers with partial views. These peers flood nothing, so every copy of a message is queued and
- * delivered, and no state grows with the number of pairs.
+ * Carries protocol messages between simulated peers that know only a sample of the other peers
+ * ({@link egoist.protocol.partial.internal.PartialPeer}). Such peers do not flood messages, so there are no duplicates
+ * worth skipping, and this class simply queues and delivers every message. It keeps no state for pairs of peers, which
+ * lets it scale to very large overlays.
  *
- * <p>An arrival event holds the receiver, as an offset from {@link InFlight#FIRST_SLOT}, and the index under which the
- * message and its sender are stored.
+ * <p>The event for a message's arrival holds two numbers: the receiver's id plus {@link InFlight#FIRST_SLOT}, and the
+ * array index at which this class has stored the message and its sender.
  */
 final class DirectDelivery implements Delivery {
     private static final int ROSTER = IdWidth.WIDE.roster();

@@ -4,8 +4,10 @@ import egoist.protocol.annotation.Internal;
 import java.util.Arrays;
 
 /**
- * The pending events of a simulation, ordered by time, then urgent before normal, then by insertion. An event is a
- * time in integer microseconds and a payload of {@value #PAYLOAD_BITS} bits that the caller interprets.
+ * The priority queue that holds the pending events of the discrete-event simulator. An event consists of a time in
+ * integer microseconds and a payload of {@value #PAYLOAD_BITS} bits, which the caller interprets. Events are ordered by
+ * time. Within one microsecond, events that were added as urgent come first, and the order is otherwise that of
+ * insertion.
  *
  * <p>The queue is a hierarchical timing wheel. It counts time in <em>steps</em>, two per microsecond, the first of
  * which is for urgent events. It has three levels:
@@ -14,12 +16,12 @@ import java.util.Arrays;
  *   <li><em>Near</em> buckets span 1,024 steps and store one long per event: the step within the bucket and the
  *       payload. A bucket is radix-sorted when it becomes the current (<em>open</em>) bucket.
  *   <li><em>Far</em> buckets span about a second and store two longs per event.
- *   <li>One <em>distant</em> list holds events more than 36 to 72 minutes ahead.
+ *   <li>One <em>distant</em> list holds the events beyond the far buckets, which reach between 36 and 72 minutes ahead.
  * </ul>
  *
  * <p>Events move to the next finer level as their time approaches. Every list keeps insertion order, and a bucket
- * receives the events of the coarser level before any direct push. Events with equal times therefore stay in insertion
- * order without a sequence number.
+ * receives the events of the coarser level before any event is pushed into it directly. Events with equal times
+ * therefore stay in insertion order without a sequence number.
  *
  * <p>A push or pop takes a few nanoseconds regardless of the number of pending events, and allocates nothing once the
  * arrays have grown.

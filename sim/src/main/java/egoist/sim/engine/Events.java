@@ -3,9 +3,12 @@ package egoist.sim.engine;
 import egoist.protocol.Timer;
 
 /**
- * Packs events into the queue's 54-bit payload. The upper 22 bits, called the <em>slot</em>, say what happens, and the
- * lower 32 bits hold a value. A slot number of at least {@link InFlight#FIRST_SLOT} means the arrival of a message,
- * which the {@link Delivery} encodes. Lower slot numbers are codes for the other event types.
+ * Encodes a simulator event in the 54 bits that {@link EventQueue} stores, so that events need no objects. The upper 22
+ * bits, called the <em>slot</em>, identify the type of the event. The lower 32 bits hold an argument, such as the id of
+ * a peer.
+ *
+ * <p>A slot below {@link InFlight#FIRST_SLOT} stands for a fixed type of event, such as a timer or a join. Any other
+ * slot means that a message arrives, and the {@link Delivery} that queued the message defines what the bits mean.
  */
 final class Events {
     /**

@@ -3,9 +3,13 @@ package egoist.sim.engine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches each peer's <em>fanout</em>: the neighbours it floods announcements to, and the delay to each. The fast path
- * uses it to forward an announcement without loading the peer's own state. A fanout is a {@code long[]} with a header
- * followed by one packed link per target.
+ * Caches the <em>fanout</em> of each simulated peer: the neighbours to which the peer forwards link-state
+ * announcements, and the network delay to each neighbour. With this cache, the simulator can forward an announcement on
+ * a peer's behalf without reading the peer's own objects, which would cause CPU cache misses (see
+ * {@link FastPathFlooding}).
+ *
+ * <p>A fanout is a {@code long[]}. It starts with a header, and each further element packs the id of one neighbour and
+ * the delay to that neighbour.
  */
 final class Fanouts {
     /** Stands for a delay that cannot be predicted. */

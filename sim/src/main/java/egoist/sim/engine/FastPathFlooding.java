@@ -8,16 +8,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fast path for announcements. It makes two savings:
+ * Speeds up the simulated flooding of link-state announcements ({@link Announcement}), in which each peer lists its
+ * links, without changing any result. It takes two shortcuts:
  *
  * <ul>
- *   <li>A copy that cannot be the first to reach its target is counted but not queued.
- *   <li>A peer that would only store and forward an announcement is not called. The engine forwards the announcement
- *       on its behalf, and {@link DeferredAnnouncements} notifies the peer later.
+ *   <li>A copy of an announcement that would reach its receiver as a duplicate is counted as traffic, but is not put
+ *       into the event queue.
+ *   <li>A peer that would only store and forward the announcement is not called. The simulator does both on the peer's
+ *       behalf, and {@link DeferredAnnouncements} notifies the peer later.
  * </ul>
  *
- * <p>A peer that might react to the announcement is <em>alerted</em> and receives it normally. See
- * {@code sim/docs/design/fast-path.md}.
+ * <p>A peer that might react in any other way is marked as <em>alerted</em>, and receives the announcement normally.
+ * {@code sim/docs/design/fast-path.md} gives the exact conditions.
  */
 final class FastPathFlooding {
     private final boolean forwardsImmediately;

@@ -8,9 +8,13 @@ import egoist.protocol.message.Pong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fast path for pings. Between two peers that are regular to each other (see {@link RegularPairs}), a ping and its
- * pong only measure a delay that the engine can predict. They are therefore counted but not queued. If either peer
- * stops being regular while the exchange would be in flight, the remaining message is queued after all.
+ * Speeds up a simulation by not sending pings whose outcome is predictable. If two peers consider each other alive and
+ * await no reply from each other ({@link RegularPairs}), a ping and its pong only measure a delay that the simulator
+ * already knows. This class then gives the sender that delay directly, and counts both messages as traffic without
+ * queueing them.
+ *
+ * <p>If that condition ends while the ping or the pong would still be in flight, the message is put into the event
+ * queue after all.
  */
 final class FastPathPings {
     private final RegularPairs regularPairs;

@@ -3,7 +3,14 @@ package egoist.sim.engine;
 import egoist.protocol.message.Announcement;
 import java.util.Arrays;
 
-/** An announcement that is being flooded, and what is known about its arrival at each peer. */
+/**
+ * Tracks one link-state announcement ({@link Announcement}) while it is being flooded through the simulated overlay. It
+ * records which peers have received the announcement, so that the simulator can drop duplicates without calling those
+ * peers.
+ *
+ * <p>If the shortcuts of {@link FastPathFlooding} are enabled, it also records the earliest time at which a copy will
+ * reach each peer, and which peers must be called when their copy arrives.
+ */
 final class Flood {
     /**
      * Arrival times are stored in 16 bits, in steps of 64 microseconds, so that more floods fit the CPU cache. Copies

@@ -5,14 +5,14 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * Processes runs of consecutive announcement arrivals, which are most of the events of a large simulation. An arrival
- * qualifies if it needs no call to the peer and the arrival times of the forwarded copies are predictable. The result
- * equals that of {@link MessageDelivery#arrive} for each arrival, except that skipped copies are counted immediately.
+ * Processes consecutive arrivals of flooded link-state announcements in batches, because these arrivals are most of the
+ * events in a large simulation. An arrival can join a batch if the receiver would only store and forward the
+ * announcement, and the delays of the forwarded copies are predictable. The result equals that of calling
+ * {@link MessageDelivery#arrive} for each arrival, except that duplicates are counted earlier.
  *
- * <p>A batch runs three loops: it pops the arrivals, collects without branching the forwarded copies that may be first
- * to reach their target, and queues those copies. Short loops let the CPU overlap the cache misses of several
- * arrivals. A batch ends before any other kind of event and before its earliest forwarded copy can arrive, which
- * preserves the order of events.
+ * <p>A batch pops the arrivals, collects the forwarded copies that may reach their receiver first, and queues those
+ * copies. These three short loops let the CPU overlap cache misses. To preserve the order of events, a batch ends
+ * before any other type of event, and before its first forwarded copy can arrive.
  */
 final class FloodBatch {
     private static final int ANNOUNCEMENT = Message.Kind.ANNOUNCEMENT.ordinal();

@@ -18,15 +18,19 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * A flooding benchmark with known message counts, for comparing simulators. Every peer has k = 5 fixed links and
- * announces them every 20 s of virtual time. A peer that receives an announcement for the first time forwards it on
- * all its links, including any link back to the sender. There is no loss, churn or processing time, so every correct
- * simulator delivers the same number of messages.
+ * A flooding benchmark with known message counts, for comparing the speed of simulators. Every peer has k = 5 fixed
+ * links, and announces them every 20 s of simulated time. A peer that receives an announcement for the first time
+ * forwards it on all its links, including any link back to the sender. There is no loss, churn or processing time, so
+ * every correct simulator delivers the same number of messages.
  *
- * <p>Random numbers come from SplitMix64 with state 42, as {@code ni(b) = (next >>> 33) % b}. Each peer draws its
- * phase, ni(20000) ms. Then, k times, it draws a neighbour ni(n), redrawing itself and duplicates, and that link's
- * latency, 1 + ni(200) ms. The microsecond variant adds 7919 * (k i + j) mod 1000 us to the latency of link j of peer
- * i, and 7907 i mod 1000 us to the peer's phase, so that few events are simultaneous.
+ * <p>To reproduce the workload in another simulator, use the generator SplitMix64 with the initial state 42, and define
+ * {@code ni(b) = (next >>> 33) % b}. Each of the n peers first draws the time of its first announcement as
+ * {@code ni(20000)} ms. Then it draws k links. For each link it draws the neighbour as {@code ni(n)}, again if the
+ * result is the peer itself or already a neighbour, and then the latency as {@code 1 + ni(200)} ms.
+ *
+ * <p>In the variant with microsecond resolution, few events are simultaneous. That variant adds
+ * {@code 7919 * (k * i + j) % 1000} microseconds to the latency of link j of peer i, and {@code 7907 * i % 1000}
+ * microseconds to the time of the peer's first announcement.
  *
  * @hidden
  */

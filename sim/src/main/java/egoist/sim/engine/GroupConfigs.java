@@ -11,8 +11,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The configurations of peers whose groups differ in policy or k. They are derived from the setting, so a checkpoint
- * refers to them without saving them.
+ * Provides the configuration ({@link PeerConfig}) of each simulated peer when a scenario divides the peers into groups
+ * that use different neighbour selection policies or open different numbers of links. Peers with the same group and the
+ * same number of links share one configuration object.
+ *
+ * <p>The configurations can be rebuilt from the simulation's inputs ({@link Setting}), so a checkpoint stores only
+ * references to them.
  */
 final class GroupConfigs {
     private record Kind(int group, int degree) {}

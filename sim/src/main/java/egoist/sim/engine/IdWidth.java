@@ -3,8 +3,11 @@ package egoist.sim.engine;
 import egoist.protocol.Timer;
 
 /**
- * How the 32 bits of a timer event's value are divided between the peer's id and the low bits of its incarnation
- * number. The highest id stands for the roster.
+ * Defines how many bits a peer's id takes in the simulator's timer events, which limits the number of peers. Such an
+ * event has a 32-bit argument ({@link Events}). The upper bits hold the id of the peer. The remaining bits hold a count
+ * of the peer's joins, so that a timer is ignored if the peer has restarted since setting it.
+ *
+ * <p>The highest id is reserved for the bootstrap server, which the code calls the <em>roster</em>.
  */
 enum IdWidth {
     /** For peers with full views, whose arrival events hold two ids. */

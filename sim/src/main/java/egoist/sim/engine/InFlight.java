@@ -10,13 +10,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages in flight. Each message object is stored once, in a numbered slot, with a count of its queued copies.
- * An arrival event is therefore just (slot, from, to), and sending another copy allocates nothing.
+ * Stores the messages that simulated peers have sent and that have not arrived yet. Each message object is stored once,
+ * in a numbered <em>slot</em>, with a count of its copies in the event queue. An arrival event therefore holds only the
+ * slot, the sender and the receiver, and sending another copy allocates nothing.
  *
- * <p>The slot of an announcement also has a {@link Flood}, which records the peers that have received it. Duplicates,
- * four out of five copies at degree 5, are dropped without calling the peer, which would ignore them. Such a slot
- * stays valid until the end of the microsecond in which its last copy arrives, whether queued or skipped, and is freed
- * some time later.
+ * <p>For a flooded link-state announcement, the slot also records which peers have received it ({@link Flood}). The
+ * simulator can thus drop duplicates without calling the receiver. With five links per peer, four of five copies are
+ * duplicates. Such a slot stays valid through the microsecond in which the last copy arrives, even if that copy was
+ * only counted and never queued.
  */
 final class InFlight {
     /**

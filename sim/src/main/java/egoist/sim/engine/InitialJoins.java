@@ -6,7 +6,11 @@ import egoist.sim.random.SeedStreams;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Schedules each peer's first join. */
+/**
+ * Schedules the time at which each peer first joins the overlay at the start of a simulation. The joins are spread at
+ * random over the period that the scenario sets with {@code join-over}. A peer whose first event in the churn schedule
+ * is a join is left out, because that peer is meant to start offline.
+ */
 final class InitialJoins {
     private InitialJoins() {}
 

@@ -8,7 +8,11 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
-/** Passes what peers report about their links to the parts that measure the overlay. None of it affects the peers. */
+/**
+ * Receives the notifications that simulated peers give when a link opens, closes or is refused, and passes them on to
+ * the code that measures the overlay. That code counts the changes of links, keeps a current copy of the links
+ * ({@link CarryingLinks}), and optionally logs each event. Nothing in this class affects the behaviour of the peers.
+ */
 final class LinkReports {
     final CarryingLinks carrying;
     Consumer<OverlayEvent> listener = event -> {};

@@ -7,12 +7,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The link-state databases of all peers in one compact table, which replaces a reference for each (peer, origin) pair.
+ * Stores the link-state databases of all simulated peers in one compact table. Each peer keeps one announcement from
+ * every other peer, so separate databases would need n * n references for n peers. This table needs less than a byte
+ * for each pair of a holder and an <em>origin</em>, which is the peer that created the announcement.
  *
- * <p>Nearly every peer holds one of an origin's last two announcements, and two bit sets record which.
- * {@link #advance} can therefore give a peer the latest one without touching the peer's own memory. Older
- * announcements are shared in a few slots per origin. A four-bit <em>code</em> for each pair selects the case:
- * {@code NONE}, a slot number, {@code RECENT} or {@code OVERFLOW}.
+ * <p>Nearly every peer holds one of an origin's two newest announcements, and two bit sets record which one.
+ * {@link LinkStateTable#advance} can therefore update a database without touching the peer's own objects. A four-bit
+ * code for each pair says whether the peer holds no announcement, one of the two newest, an older one from a small
+ * shared array, or one from its own overflow array.
  */
 final class LinkStateTable {
     private static final int BITS = 4;

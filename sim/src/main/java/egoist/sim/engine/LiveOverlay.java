@@ -5,9 +5,13 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exposes a running simulation's overlay to an application. From the first query on, it records the changes of
- * links, and advances the simulation as far as the queries need. Messages can thus be computed one after another, and
- * all meet the same overlay.
+ * Lets a simulated {@linkplain egoist.sim.application.Application application}, such as a broadcast, send messages over
+ * an overlay whose peers keep running, and so may change their links or leave. When the application asks about a future
+ * time, this class advances the {@link Simulator} to that time.
+ *
+ * <p>From the first query on, it also records every change of the links, so that it can answer queries about past
+ * times. The application can therefore compute its messages one after another, and all messages see the same sequence
+ * of changes.
  *
  * @hidden
  */

@@ -13,8 +13,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries messages between peers with full views. It counts a message as traffic when it is sent, queues its arrival, and delivers it
- * to the incarnation that is online at that time. All fast-path shortcuts for messages start here.
+ * Carries protocol messages between simulated peers when each peer knows all others and floods link-state
+ * announcements. It counts a message as traffic when the message is sent, queues its arrival, and delivers it if the
+ * receiver is online at that time, even if the receiver has restarted in between.
+ *
+ * <p>If the shortcuts for predictable messages are enabled, this class calls {@link FastPathFlooding} and
+ * {@link FastPathPings} to avoid queueing messages whose effect is already known.
  */
 final class MessageDelivery implements Delivery {
     /**

@@ -18,8 +18,12 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes and spreads one class of messages. Each online peer has a {@link SpreadingPeer} for the class, from the
- * first message that it meets, so classes meet only in the {@link MessageTransport}.
+ * Simulates the publishing of application messages and their forwarding through the overlay. A scenario can define
+ * several classes of messages, each with its own size, rate and forwarding rule, and one instance handles one class.
+ *
+ * <p>Each online peer gets a {@link SpreadingPeer}, which runs the forwarding code, when the peer first publishes or
+ * receives a message of the class. Different classes affect each other only by competing for bandwidth in the shared
+ * {@link MessageTransport}.
  */
 final class MessageSpreading {
     /** Event type code: the next message is due. */

@@ -11,8 +11,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Carries the packets of all classes of messages through one {@link SendingModel}, so that they share the uplinks and
- * connections. Control traffic does not pass through it, because a node never makes it wait behind messages.
+ * Carries the packets of the application messages that simulated peers publish. A scenario can define several classes
+ * of such messages ({@link MessageSpreading}). All classes pass through one model of TCP connections and access links
+ * ({@link SendingModel}), so they compete for the same bandwidth.
+ *
+ * <p>The overlay's own control traffic, such as pings, does not pass through this class, because a real node never
+ * makes control traffic wait behind application messages.
  */
 final class MessageTransport {
     private final EventQueue queue;

@@ -15,8 +15,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a peer misbehave by filtering its outgoing messages. The peer itself runs the normal protocol with true costs.
- * The filter falsifies the peer's own announcements and, if the peer refuses to relay, drops those of other peers.
+ * Turns a simulated peer into a cheating peer by changing the messages that it sends. The peer itself runs the normal
+ * protocol with true link costs. This filter then falsifies the peer's own link-state announcements, for example by
+ * raising the announced costs. If the peer is meant to refuse relaying, the filter also drops the announcements that
+ * the peer forwards for others. {@link Claims} defines how each peer cheats.
  */
 final class MisbehaviourFilter {
     private final Claims claims;

@@ -14,8 +14,12 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * Computes the delay, loss or duplication of each message from the underlay and the active faults. The outcome is a
- * pure function of (seed, from, to, time), so it does not depend on how many messages were sent before.
+ * Decides how long each simulated message takes, and whether it is lost or duplicated. It combines the model of the
+ * physical network ({@link Underlay}) with the injected faults that are active at the time, such as partitions. It also
+ * reports the faults that pause a peer or make its clock drift.
+ *
+ * <p>The outcome for a message is a pure function of the random seed, the sender, the receiver and the time. It
+ * therefore does not depend on how many messages were sent before.
  */
 final class Network {
     /** Returned in place of a delay if the message is lost. */

@@ -3,7 +3,9 @@ package egoist.sim.engine;
 import egoist.protocol.annotation.Internal;
 
 /**
- * Samples a simulation at regular intervals. An observer must only read, so that it does not affect the run.
+ * A callback that the {@link Simulator} calls at regular intervals of simulated time, so that the caller can take
+ * measurements such as the current path costs. An observer must only read the simulator's state, because measuring must
+ * not change the course of the simulation.
  *
  * @hidden
  */

@@ -17,10 +17,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulated peers: one environment per id, holding the id's current incarnation while it is online.
+ * Holds all peers of a simulation, indexed by id, and knows which of them are online. Each id has a permanent
+ * connection to the simulator ({@link SimEnvironment}), and gets a new peer object with fresh state each time it joins.
  *
- * <p>The methods {@code peer} and {@code machine} deliver deferred announcements before they return a peer. This enforces the fast path's
- * invariant (see {@link DeferredAnnouncements}).
+ * <p>To save time, the simulator may postpone notifying a peer of link-state announcements
+ * ({@link DeferredAnnouncements}). The methods {@code peer} and {@code machine} deliver those notifications before they
+ * return a peer, so their callers never see an outdated peer.
  */
 final class Population {
     private final PeerConfig config;

@@ -5,9 +5,12 @@ import egoist.protocol.partial.internal.PartialPeer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the memory that the next events of peers with partial views will need. Each event goes to another peer, whose
- * state is rarely in the processor's caches, and a handler waits for one read after another. Here the reads of many
- * events are independent, so they overlap. Nothing is written, so the run is the same without this class.
+ * Speeds up large simulations of {@link PartialPeer}s by loading the state of the peers into the CPU cache before their
+ * events are handled. Consecutive events usually concern different peers, so each event handler would otherwise wait
+ * for several cache misses in a row. This class reads the memory for many upcoming events at once, which lets the CPU
+ * overlap the misses.
+ *
+ * <p>It changes no state of the simulation, so the results are the same without it.
  */
 final class Prefetcher {
     private static final int BATCH = 32;

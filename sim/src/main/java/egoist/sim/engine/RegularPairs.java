@@ -3,11 +3,13 @@ package egoist.sim.engine;
 import java.util.Arrays;
 
 /**
- * Records which members are <em>regular</em> to which peers. A member is regular to a peer if the peer considers it
- * alive and awaits nothing from it, so that hearing from it does not change the peer's failure detector.
+ * Records, for each pair of simulated peers, whether hearing from one peer could change the failure detector of the
+ * other. Peer B is called <em>regular</em> to peer A if A considers B alive and awaits no reply from B. A message from
+ * B then tells A's failure detector nothing new, so the simulator may take a shortcut instead of delivering the
+ * message.
  *
- * <p>The relation is stored twice, by peer and by member. Pings need one peer's view of many members, and floods need
- * many peers' views of one member.
+ * <p>The bit matrix is stored twice, by rows and by columns. {@link FastPathPings} reads what one peer believes about
+ * many others, and {@link FastPathFlooding} reads what many peers believe about one.
  */
 final class RegularPairs {
     private final int words;

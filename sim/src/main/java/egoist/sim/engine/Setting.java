@@ -11,10 +11,13 @@ import egoist.sim.random.SeedStreams;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The inputs of a simulation. They determine the whole run.
+ * The complete input of a {@link Simulator}: the number and configuration of the peers, the physical network, the
+ * random seeds, the churn and faults, and the messages that peers publish. Two simulations with equal inputs run
+ * identically, event by event.
  *
- * @param truth the true cost of each possible link; visible to observers but never to peers
- * @param oddConfig for peers with an odd id: {@code config}, or the same with another degree
+ * @param truth the true cost of each possible link; the measuring code can read it, but the peers cannot
+ * @param oddConfig the configuration of the peers with an odd id: {@code config}, or a copy with another number of
+ *     links
  * @param messages the messages that peers publish; null if there are none
  * @hidden
  */

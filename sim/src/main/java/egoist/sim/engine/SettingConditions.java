@@ -13,7 +13,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Derives the conditions of a run from its setting, with the classes that the simulator uses. */
+/**
+ * Implements {@link RunConditions} for mode {@code live}, in which peers run on real sockets in an emulated network. It
+ * computes the delays, losses, join times and peer configurations from a simulation's inputs ({@link Setting}), with
+ * the same classes that the simulator uses. A live run therefore meets the same conditions as a simulation of the same
+ * scenario.
+ */
 final class SettingConditions implements RunConditions {
     private final Setting setting;
     private final GroupConfigs configs;

@@ -12,8 +12,11 @@ import egoist.protocol.policy.WiringProblem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Environment} of one peer id, shared by all its incarnations. It passes the peer's requests to the
- * simulator, and applies clock drift and misbehaviour.
+ * Connects one peer to the {@link Simulator}. The protocol code reads the clock, sends messages and sets timers only
+ * through the interface {@link Environment}, and this implementation turns those calls into simulated events. It also
+ * applies the peer's clock drift, and falsifies the peer's messages if the scenario makes the peer cheat.
+ *
+ * <p>There is one instance for each peer id. The instance is kept when the peer leaves and joins again.
  */
 final class SimEnvironment implements Environment {
     private static final int MILLION = 1_000_000;

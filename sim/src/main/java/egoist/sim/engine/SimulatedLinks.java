@@ -6,7 +6,11 @@ import egoist.sim.messages.internal.UnrepairedMessages;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a simulation to the messages that run beside it, and reports to them who joins and leaves. */
+/**
+ * Connects a running simulation to the separate model that spreads published messages when a scenario sets
+ * {@code messages.repair: false} ({@link UnrepairedMessages}). That model runs outside the simulator's event queue.
+ * This class lets the model read the current links and delays, and notifies the model when a peer joins or leaves.
+ */
 final class SimulatedLinks implements RunningLinks {
     private final EventQueue queue;
     private final Population population;

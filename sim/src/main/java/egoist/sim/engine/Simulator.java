@@ -39,13 +39,20 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A discrete-event simulator that runs peers with full or partial views on a virtual clock. It pops the next event, passes it to the peer
- * concerned, and queues the events that the peer requests. It is not thread-safe. Two runs with the same arguments are
- * identical event by event, which {@link #traceHash} can verify.
+ * A deterministic discrete-event simulator that runs the real protocol code of many peers on a virtual clock. It takes
+ * the next event from its queue, passes the event to the peer concerned, and queues the events that the peer causes. An
+ * event is the arrival of a message, a timer, a completed choice of links, a join or a departure.
  *
- * <p>Events are message arrivals, timers, completed rewiring decisions, joins and departures. Each join starts a new
- * <em>incarnation</em> of a peer, with fresh state. Timers and decisions reach only the incarnation that requested
- * them. Messages reach the incarnation that is online when they arrive, as in a real network.
+ * <p>Each join creates a new instance of the peer with fresh state, which the code calls an <em>incarnation</em>. A
+ * timer or a choice of links reaches only the incarnation that requested it. A message reaches the incarnation that is
+ * online when the message arrives, as in a real network.
+ *
+ * <p>By default the simulator uses its <em>fast path</em>: shortcuts that avoid simulating pings and link-state
+ * announcements whose effect is predictable. The shortcuts do not change the results, and
+ * {@code sim/docs/design/fast-path.md} explains them.
+ *
+ * <p>Two simulations with the same inputs are identical event by event, which {@link Simulator#traceHash} can verify.
+ * This class is not thread-safe.
  *
  * @hidden
  */

@@ -7,11 +7,13 @@ import egoist.sim.misbehaviour.Claims;
 import java.util.List;
 
 /**
- * The options of a simulation, apart from its peers and their network.
+ * The options of a {@link Simulator} other than the configuration of the peers and the physical network. They say when
+ * peers join and leave, which faults are injected, which peers cheat, how much simulated time a choice of links takes,
+ * and how many threads the simulator uses.
  *
  * @param joinOverMicros period over which the first joins are spread uniformly at random; 0 for all at once
- * @param decisionMicros virtual time that a peer takes to choose a wiring, 0 or more
- * @param bootstrapMicros one-way delay between any peer and the roster, 1 or more
+ * @param decisionMicros simulated time that a peer takes to choose its links, 0 or more
+ * @param bootstrapMicros one-way delay between any peer and the bootstrap server, 1 or more
  * @param threads number of threads that compute decisions, including the simulation thread, 1 or more; does not affect
  *     results
  * @param churn joins and departures after the first joins, in chronological order

@@ -5,7 +5,11 @@ import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.messages.internal.MessagePlan;
 import org.jspecify.annotations.Nullable;
 
-/** All mutable state of a simulation. Everything else can be rebuilt from its {@link Setting}. */
+/**
+ * Bundles all state of a {@link Simulator} that changes while it runs, such as the event queue, the peers and the
+ * messages in flight. A checkpoint ({@link Snapshot}) saves this record. Everything else in the simulator is rebuilt
+ * from the simulation's inputs ({@link Setting}) when the checkpoint is loaded.
+ */
 record SimulatorState(
         EventQueue queue,
         TraceHash trace,

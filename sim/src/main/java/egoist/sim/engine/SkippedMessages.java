@@ -1,7 +1,10 @@
 package egoist.sim.engine;
 
 /**
- * Counts messages that the fast path did not queue. Each is counted once the millisecond of its arrival has passed.
+ * Keeps the count of arrived messages correct when the simulator saves time by not queueing a message, such as a
+ * duplicate that the receiver would ignore (see {@link FastPathFlooding}). The caller adds the time at which the
+ * message would have arrived. The message is included in the count once the simulated clock has passed the millisecond
+ * of that arrival.
  */
 final class SkippedMessages {
     /** The furthest that an arrival may lie in the future when it is added, in microseconds. */

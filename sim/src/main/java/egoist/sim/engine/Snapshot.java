@@ -32,11 +32,14 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Saves and restores a simulation together with its observations so far. A restored simulation continues exactly as
- * the original would have. Reading requires the same scenario, seed and version of Egoist, because the objects derived
- * from the {@link Setting} are not saved.
+ * Writes and reads the checkpoint of a running simulation, so that an interrupted simulation can be resumed. A
+ * checkpoint holds the state of the {@link Simulator} and the measurements taken so far. A restored simulation
+ * continues exactly as the original would have.
  *
- * @param <T> type of the observations; a final class that {@link GraphTypes} can traverse
+ * <p>Reading a checkpoint requires the same scenario, random seed and version of Egoist as writing it, because the
+ * objects that can be rebuilt from the simulation's inputs ({@link Setting}) are not saved.
+ *
+ * @param <T> the type of the measurements; a final class that {@link GraphTypes} can traverse
  * @hidden
  */
 @Internal

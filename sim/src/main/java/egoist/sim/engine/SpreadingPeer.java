@@ -21,7 +21,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Drives the {@link Spreader} of one incarnation of a simulated peer. */
+/**
+ * Connects the code that forwards published messages ({@link Spreader}) to the simulator, for one peer from its join
+ * until its departure. Real nodes run the same forwarding code. This class supplies the simulated clock, timers and
+ * send buffers, tells the forwarding code who the peer's neighbours are, and logs each delivery for the results.
+ */
 final class SpreadingPeer implements SpreadEnvironment {
     /** The bytes that may be under way to one partner, like the largest send buffer of Linux. */
     private static final int BUFFER_BYTES = 4 << 20;

@@ -11,8 +11,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets peers with the same announcements share one {@link Topology}, so that each tree is computed once instead of at
- * every peer. It does not affect results, and is not saved in checkpoints.
+ * Saves time when simulated peers forward published messages along trees that they compute from their link-state
+ * databases. Most peers have identical databases, so this cache gives those peers one shared graph ({@link Topology}).
+ * Each tree is then computed once, instead of once at every peer.
+ *
+ * <p>The cache does not affect results, and is not saved in checkpoints.
  */
 final class TopologyCache {
     /** While announcements are being flooded, this many different views are in use at once. */

@@ -3,9 +3,12 @@ package egoist.sim.engine;
 import egoist.protocol.annotation.Internal;
 
 /**
- * A 64-bit fingerprint of a run, computed from the time, type and peers of each event in order. A simulation adds
- * every input of a peer except pings, pongs and announcements that are not new to the peer. Equal hashes indicate
- * equal runs. Observers, the number of threads and the fast path do not affect the hash.
+ * A 64-bit fingerprint of a simulation, used to check that two simulations took the same course. It is a running hash
+ * of the time, the type and the peers of each event, in order.
+ *
+ * <p>The simulator adds every input of a peer to the hash, except pings, pongs and link-state announcements that are
+ * not new to the peer. The hash therefore stays the same when the simulator skips those messages to save time.
+ * Measurements and the number of threads do not affect the hash either.
  *
  * @hidden
  */

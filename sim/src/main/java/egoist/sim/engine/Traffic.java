@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Counts the bits and messages sent, by message kind, separately for originated and forwarded messages.
+ * Counts the protocol messages that the peers of a simulation send, and their size in bits, to measure the overlay's
+ * control overhead. There are separate counters for each type of message ({@link Message.Kind}), and for messages that
+ * a peer created itself and those that it forwarded for another peer. Lost and duplicated messages are counted as well.
  *
  * @hidden
  */

@@ -6,8 +6,11 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.sim.network.World;
 
 /**
- * The engine's model of the physical network and of the hosts that peers run on. Every method must be a pure function
- * of its arguments, so that its result does not depend on the order of events.
+ * The simulator's model of the physical network below the overlay, and of the hosts on which the peers run. It gives
+ * the delay and bandwidth between any two peers, the probability of loss, and the CPU load of each host.
+ *
+ * <p>Every method must be a pure function of its arguments, so that its result does not depend on the order in which
+ * the simulator handles events.
  *
  * @hidden
  */

@@ -1,43 +1,47 @@
 /**
- * A deterministic discrete-event simulator that runs the real peer code, message by message, on a virtual clock. Start
- * at {@link egoist.sim.engine.Simulator}.
+ * A deterministic discrete-event simulator that runs the real protocol code of the peers, message by message, on a
+ * virtual clock. It is used for scenarios with {@code mode: protocol}. Start reading at
+ * {@link egoist.sim.engine.Simulator}, which contains the event loop.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>Inputs: {@code Setting}, {@code SimulatorOptions}, {@code Underlay}.
- *   <li>Event loop: {@code Simulator}, {@code EventQueue} (built on {@code BucketRing}), {@code Events}.
- *   <li>Peers: {@code Population} holds them, {@code SimEnvironment} connects each to the simulator, {@code InitialJoins}
- *       and {@code ChurnDriver} start and stop them, {@code MisbehaviourFilter} makes them misbehave, and {@code DecisionExecutor} (with
- *       {@code DecisionTickets}) runs their policy.
- *   <li>Messages: {@code MessageDelivery} sends and delivers them, {@code Network} delays or drops them, {@code InFlight} and
- *       {@code Flood} store them. Among peers with partial views, {@code DirectDelivery} replaces all but {@code Network}.
- *       {@code Delivery} is their common interface, and {@code IdWidth} sets the size of ids in events.
- *       {@code Prefetcher} speeds up large overlays with partial views.
- *   <li>Fast path ({@code engine: quick}, explained in {@code sim/docs/design/fast-path.md}): {@code FastPathFlooding},
- *       {@code FloodBatch}, {@code Fanouts}, {@code LinkStateTable} and {@code DeferredAnnouncements} for announcements;
- *       {@code FastPathPings} and {@code RegularPairs} for pings; {@code ChurnSchedule} and {@code SkippedMessages} for both. The
- *       <em>plain engine</em> is the same simulator without these classes.
- *   <li>Outputs: {@code Observer}, {@code Invariant}, {@code Traffic}, {@code TraceHash}, and
- *       {@code Carriage} with {@code LiveOverlay} for applications.
- *   <li>Checkpoints: {@code Snapshot}, {@code SimulatorState}.
- *   <li>Benchmark: {@code FloodWorkload}.
+ *   <li>Inputs: {@code Setting}, {@code SimulatorOptions}, and {@code Underlay} for the physical network.
+ *   <li>Event loop: {@code Simulator} takes events from {@code EventQueue}, which is built on {@code BucketRing}.
+ *       {@code Events} encodes them, and {@code IdWidth} sets the size of the peer ids in them.
+ *   <li>Peers: {@code Population} holds them, and {@code SimEnvironment} connects each to the simulator.
+ *       {@code InitialJoins} and {@code ChurnDriver} start and stop them, and {@code MisbehaviourFilter} makes some of
+ *       them cheat. {@code DecisionExecutor} and {@code DecisionTickets} run the policy that chooses their links.
+ *   <li>Protocol messages: a {@code Delivery} sends and delivers them, and {@code Network} delays or drops them. If
+ *       each peer knows all others, the implementation is {@code MessageDelivery}, which stores the messages in
+ *       {@code InFlight} and {@code Flood}. If each peer knows only a sample, it is {@code DirectDelivery}, which
+ *       {@code Prefetcher} speeds up.
+ *   <li>Published application messages: {@code MessageTransport}, {@code MessageSpreading} and {@code SpreadingPeer}.
+ *   <li>The <em>fast path</em>, which avoids simulating messages whose effect is predictable: {@code FastPathFlooding},
+ *       {@code FloodBatch}, {@code Fanouts}, {@code LinkStateTable} and {@code DeferredAnnouncements} for link-state
+ *       announcements; {@code FastPathPings} and {@code RegularPairs} for pings; {@code ChurnSchedule} and
+ *       {@code SkippedMessages} for both. It is the default, {@code engine: quick}, and {@code engine: plain} turns it
+ *       off. {@code sim/docs/design/fast-path.md} explains it.
+ *   <li>Outputs: {@code Observer}, {@code Invariant}, {@code Traffic} and {@code TraceHash}. Simulated applications
+ *       read the overlay through {@code Carriage} and {@code LiveOverlay}.
+ *   <li>Checkpoints: {@code Snapshot} and {@code SimulatorState}.
+ *   <li>A benchmark for comparing simulators: {@code FloodWorkload}.
  * </ul>
  *
  * <h2>Threads</h2>
  *
- * <p>One thread runs a simulation, and the classes are not thread-safe. Optional worker threads only compute policy
- * decisions, on problems that no other thread modifies.
+ * <p>One thread runs a simulation, and the classes are not thread-safe. Optional worker threads only compute the peers'
+ * choices of links, from inputs that no other thread modifies.
  *
  * <h2>Invariants</h2>
  *
  * <ul>
- *   <li>Time is in integer microseconds. Events are totally ordered: by time, then pings and pongs first, then by
- *       insertion.
- *   <li>The setting, including its seed, determines the run. Threads, observers, checkpoints and the fast path do not
- *       change its {@link egoist.sim.engine.TraceHash}.
- *   <li>The fast path defers an input only if the peer would not react to it, and delivers it before the peer is next
- *       called or inspected.
+ *   <li>Time is in integer microseconds. Events are totally ordered: by time, then pings and pongs before other events,
+ *       then by insertion.
+ *   <li>The {@code Setting}, which includes the random seed, determines the whole simulation. Threads, observers,
+ *       checkpoints and the fast path do not change its fingerprint ({@link egoist.sim.engine.TraceHash}).
+ *   <li>The fast path postpones an input of a peer only if the peer would not react to it, and delivers the input
+ *       before the peer is next called or inspected.
  * </ul>
  */
 @NullMarked

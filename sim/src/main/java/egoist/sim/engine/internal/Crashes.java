@@ -13,8 +13,12 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Turns the faults {@code crash} into departures and joins, for every driver of peers. A peer is online while its churn says
- * so and no crash holds it. The events cannot be listed in advance, because the busiest peers are known only when they crash.
+ * Works out which peers stop and restart because of a scenario's injected faults of the type {@code crash}. Simulations
+ * and runs on real sockets both use this class. A peer is online only while its churn schedule has it online and no
+ * active crash affects it.
+ *
+ * <p>The stops and restarts cannot be listed before the run, because a fault may crash the peers with the most links,
+ * and those peers are known only when the fault begins.
  */
 public final class Crashes {
     /** The result of {@link #nextMicros} after the last start or end of a crash. */

@@ -8,7 +8,11 @@ import egoist.sim.network.TrueCosts;
 import egoist.sim.network.World;
 import java.util.List;
 
-/** The delays of a network, plus the mean delay that each active fault adds to a message. */
+/**
+ * The one-way delays between peers, including the extra delay from injected faults. At any given time, the delay of a
+ * link is its delay in the physical network plus the mean delay that each active {@link Fault} adds. The code that
+ * measures the overlay uses these values as the true link costs, so that a fault that slows links shows in the results.
+ */
 public record FaultDelays(LinkCosts delays, List<Fault> faults) implements LinkCosts {
     /** Returns the true link costs of a world with faults. */
     public static LinkCosts costs(Metric metric, World world, List<Fault> faults) {

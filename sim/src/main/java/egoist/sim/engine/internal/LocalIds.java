@@ -6,11 +6,14 @@ import egoist.protocol.policy.internal.Renumbering;
 import java.util.Arrays;
 
 /**
- * Converts between the ids of a scenario and those of one of its nodes, which always has the local id 0. The other
- * peers keep their order, so that the same random numbers draw the same peers from a list as in the simulator. Negative
- * ids, such as that of the roster, stay as they are.
+ * Converts between two numberings of the peers, when a scenario runs on real nodes. The scenario numbers all peers from
+ * 0, whereas each node calls itself 0. For example, the scenario's peer 2 uses the local ids 1, 2, 0 and 3 for the
+ * scenario's peers 0, 1, 2 and 3.
  *
- * @param self the node's id in the scenario; with 0, both kinds of id are the same
+ * <p>The other peers keep their order, so that a node draws the same peers from a list as the simulator does with the
+ * same random numbers. Negative ids, such as that of the bootstrap server, are not changed.
+ *
+ * @param self the node's id in the scenario; if it is 0, both numberings are the same
  */
 public record LocalIds(int self) {
     public int toScenario(int local) {

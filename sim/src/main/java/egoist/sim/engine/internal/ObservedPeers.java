@@ -11,8 +11,11 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The peers of a running cell, as the measuring code sees them. The simulator is one implementation. All ids are those
- * of the scenario, from 0 to {@link #peers} - 1.
+ * Read-only access to a running overlay, for the code that measures it: which peers are online, which links they have,
+ * and how much traffic they have sent. The {@link egoist.sim.engine.Simulator} implements this interface, and so do
+ * runs on real sockets, so the same code measures both.
+ *
+ * <p>Peers are identified by their numbers in the scenario, from 0 to {@link ObservedPeers#peers} - 1.
  */
 public interface ObservedPeers extends AutoCloseable {
     /** Returns the time since the start of the run. */

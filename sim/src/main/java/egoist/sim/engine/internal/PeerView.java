@@ -5,7 +5,11 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 
-/** Reads from a peer the overlay by which it routes. */
+/**
+ * Builds the graph of the overlay as one peer believes it to be: the peer's own links, plus the links that other peers
+ * have announced to it. This graph may be outdated or contain false announcements. The measuring code uses it to find
+ * the routes that the peer would choose, which may differ from the best routes in the true overlay.
+ */
 public final class PeerView {
     private PeerView() {}
 

@@ -8,8 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the simulator derives from a setting, for a driver that runs the same peers elsewhere. Ids are those of the
- * scenario, and the roster has {@link egoist.protocol.Bootstrap#ID}. Thread-safe.
+ * Describes the conditions that a run on real sockets (mode {@code live}) must emulate in order to match a simulation
+ * of the same scenario. The conditions include each peer's configuration and random seed, the times of joins and
+ * departures, and the delay or loss of each message.
+ *
+ * <p>Peers are identified by their numbers in the scenario, and the bootstrap server has the id
+ * {@link egoist.protocol.Bootstrap#ID}. Implementations are thread-safe.
  */
 public interface RunConditions {
     /** Returned in place of a delay if a message is lost. */

@@ -1,6 +1,10 @@
 package egoist.sim.engine.internal;
 
-/** The links and the network of a simulation as they are at its present time, for messages that run beside it. */
+/**
+ * Read-only access to the current links, online peers and network delays of a running simulation. It is needed when a
+ * scenario sets {@code messages.repair: false}. Published messages are then spread by a separate model outside the
+ * simulator ({@link egoist.sim.messages.internal.UnrepairedMessages}), which reads the overlay through this interface.
+ */
 public interface RunningLinks {
     /** Returns the peers to which a peer has links, or had when it left. */
     int[] partners(int peer);

@@ -7,7 +7,12 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.partial.internal.PartialPeer;
 import java.util.Arrays;
 
-/** Reads the partners of a peer with a partial view for its spreader. */
+/**
+ * Lists the neighbours of a peer that knows only a sample of the overlay ({@link PartialPeer}), in the format that the
+ * code for forwarding published messages needs ({@link PartnerSet}). The list has every peer with which this peer has a
+ * link in either direction, and the cost of each link. The neighbours to which the peer can send overlay traffic come
+ * first.
+ */
 public final class SpreadPartners {
     /** The costs of links, and in-links that carry no announcements, are read again after this time. */
     public static final long REFRESH_MICROS = 1_000_000;

@@ -1,4 +1,11 @@
-/** What the simulator shares with the other drivers of peers, such as live runs. Not part of the API. */
+/**
+ * The parts of the discrete-event simulator that other ways of running peers also need, above all mode {@code live},
+ * which runs them on real sockets. Sharing these classes gives all modes the same join times, crashes and measurements.
+ * They are not part of the public API.
+ *
+ * <p>Start with {@link egoist.sim.engine.internal.RunConditions}, which describes the conditions of a run, and
+ * {@link egoist.sim.engine.internal.ObservedPeers}, through which a run is measured.
+ */
 @NullMarked
 package egoist.sim.engine.internal;
 
