@@ -20,13 +20,15 @@ import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the turns of the peers that use bounded best response with equal parameters. An epoch spreads the landmark vectors, which
- * then stay fixed while each peer takes its turn. These peers take their turns after the peers of other policies.
+ * Lets the peers choose their links in mode {@code game} ({@link WiringGame}) when their policy is
+ * {@link egoist.protocol.policy.bounded.internal.BoundedBestResponse}, which estimates path costs from each peer's
+ * distances to a few landmark peers. These distances are computed once per round (<em>epoch</em>), and stay fixed
+ * during the round. Peers with other policies choose first.
  *
- * <p>The turns are taken in blocks. The peers of a block decide in parallel on the links at the start of the block.
- * Their changes are then made in the order of the turns, and a peer decides again if an earlier change in the block
- * touched one of the three peers that its own change concerns. The size of a block depends only on the number of
- * peers, so the result is the same with any number of threads.
+ * <p>To use several threads, this class divides the peers into blocks. The peers of a block decide in parallel, and
+ * their changes are then applied in order. A peer decides again if an earlier change in the block affected the peer
+ * itself, its new neighbour or the neighbour that it drops. The block size depends only on the number of peers, so the
+ * number of threads does not affect results.
  */
 final class BoundedEpochs {
     private static final int BLOCKS_PER_EPOCH = 64;

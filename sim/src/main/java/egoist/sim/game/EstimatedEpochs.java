@@ -12,13 +12,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures a game exactly where its cost is reported, and estimates the other epochs from a sample of the peers. Each
- * exact epoch scales the estimates before it, so that the series has no step.
+ * Saves time when measuring the overlay after each round (<em>epoch</em>) of mode {@code game} ({@link WiringGame}).
+ * The final rounds, which give the reported cost, are measured exactly. Earlier rounds are estimated from a sample of
+ * 100 peers. The estimates are then scaled to match the next exact measurement, so that the time series has no jump.
  *
- * <p>The second half of the series shows whether the game has settled. Sampled sources alone could hide a trend there,
- * because a source that changes its own links moves the estimate far more than the true mean. Half of the sample
- * therefore serves as targets, whose incoming paths show how much the sources differ from all peers. Where paths cannot
- * be searched backwards, the second half of the game is measured exactly.
+ * <p>The later estimates must be precise enough to show whether costs are still changing, but a sampled peer that
+ * changes its own links distorts them. This class corrects for that by measuring paths from half of the sample, and
+ * paths to the other half. If paths cannot be searched backwards, it measures the second half of the rounds exactly
+ * instead.
  */
 final class EstimatedEpochs {
     private static final int SAMPLED_PEERS = 100;

@@ -9,8 +9,12 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Draws the initial links of a large game, in time proportional to their number. No peer gets more in-links than it has
- * room for; a link for which no peer has room stays unopened.
+ * Draws the random links with which the peers start in mode {@code game} ({@link WiringGame}), if the overlay is
+ * {@linkplain GameConfig#large large}. It takes time proportional to the number of links, whereas {@link FirstWirings},
+ * which serves smaller overlays, takes quadratic time.
+ *
+ * <p>No peer gets more incoming links than its limit allows. If no suitable peer can accept another incoming link, the
+ * peer that wanted to open the link starts with fewer links.
  */
 final class FirstLinks {
     /** The number of unsuitable random peers after which a peer looks through all peers that have room. */

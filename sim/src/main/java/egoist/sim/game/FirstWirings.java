@@ -14,7 +14,12 @@ import java.util.Comparator;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Builds the initial wirings of a game. */
+/**
+ * Builds the links that each peer has before the first round of mode {@code game} ({@link WiringGame}), in which peers
+ * then take turns to improve their links. The initial links are random, or are taken from the final overlay of another
+ * neighbour selection policy. This class also redirects initial links away from peers that would exceed their limit on
+ * incoming links.
+ */
 final class FirstWirings {
     private FirstWirings() {}
 

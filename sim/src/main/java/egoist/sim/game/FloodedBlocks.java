@@ -22,10 +22,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the scores of a {@link BlockScoring} policy in a large game. A small game searches the overlay anew for each decision,
- * which takes quadratic time per epoch. Here each block is flooded once, at the start of the epoch, for all peers.
+ * Simulates the broadcasts that some neighbour selection policies need in order to rank their neighbours
+ * ({@link BlockScoring}). Such a policy, for example that of the Cardano blockchain, counts how often each neighbour
+ * was the first to deliver a new block.
  *
- * @param weights for each peer its row of preference weights, or null for uniform preferences
+ * <p>This class is used for large overlays in mode {@code game} ({@link WiringGame}). It floods each block once at the
+ * start of a round, and derives the counts of all peers from that flood. In a small overlay each peer computes the
+ * floods for itself, which takes quadratic time per round.
+ *
+ * @param weights for each peer, the weight that it gives to each destination; null if all weights are equal
  */
 record FloodedBlocks(WiringPolicy policy, PathAlgebra algebra, int @Nullable [] @Nullable [] weights) {
     /** A peer's own links with their costs in both directions, and the blocks that came first over each. */

@@ -14,23 +14,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of the wiring game: the {@code game:} block of a scenario.
+ * The settings of mode {@code game} ({@link WiringGame}), in which peers take turns to choose their links and exchange
+ * no messages. They come from the {@code game:} block of a scenario file. They set the number of rounds
+ * (<em>epochs</em>), the order of the turns, the initial links, and how the resulting overlay is measured.
  *
- * @param epochs the length of the game; if it converges sooner, its final state counts for the remaining epochs
- * @param epochMicros the virtual length T of an epoch, by which a changing network advances
+ * @param epochs the number of rounds; if the links converge sooner, the final state counts for the remaining rounds
+ * @param epochMicros the simulated length T of a round, by which a changing network advances
  * @param randomOrder whether the order of turns is shuffled in each epoch, instead of following the ids
- * @param start the initial wiring: {@link #RANDOM}, {@link #JOINS}, {@link #SAMPLED} or the name of a policy; see
+ * @param start the initial links: {@link #RANDOM}, {@link #JOINS}, {@link #SAMPLED} or the name of a policy; see
  *     {@link FirstWirings}
- * @param measureEpochs the number of final epochs over which the cost is averaged; 1 for the final wiring
- * @param warmupEpochs the number of initial epochs whose rewirings are not counted
+ * @param measureEpochs the number of final epochs over which the cost is averaged; 1 for the final links only
+ * @param warmupEpochs the number of initial epochs whose changes of links are not counted
  * @param coordinates whether peers choose by delays that network coordinates predict, instead of measured ones; delay
  *     only
  * @param filter the number of candidates per peer, half the nearest by coordinates and half random; 0 for all peers;
  *     delay only
  * @param newcomers the number of peers that each join the final overlay separately, with every policy; see
  *     {@link NewcomerStudy}
- * @param exactUpTo the number of peers above which a game is {@linkplain #large large}
- * @param sources the number of peers from which the cost of a large game is measured
+ * @param exactUpTo the number of peers above which an overlay is {@linkplain #large large}
+ * @param sources the number of sampled peers from which the path costs of a large overlay are measured
  * @hidden
  */
 @Internal

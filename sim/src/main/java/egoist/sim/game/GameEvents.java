@@ -11,8 +11,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the changes of a game, and reports them as events. The turns of an epoch are spread evenly over it, so that each has a time of its own, and
- * all precede the epoch's sample. The first links have the time 0.
+ * Counts the links that peers open and the requests that they refuse in mode {@code game} ({@link WiringGame}). If an
+ * event log is wanted, it also reports each change as an {@link OverlayEvent} with a timestamp.
+ *
+ * <p>In this mode, peers choose their links in turn, and a turn takes no simulated time. To give each turn its own
+ * timestamp, this class spreads the turns evenly over their round (<em>epoch</em>), before the measurement that ends
+ * the round. The initial links have the time 0.
  */
 final class GameEvents {
     private final @Nullable Consumer<OverlayEvent> sink;

@@ -5,7 +5,12 @@ import egoist.sim.engine.TraceHash;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Records the epochs of a game, and detects convergence and cycles. */
+/**
+ * Keeps the measurements of each round (<em>epoch</em>) of mode {@code game} ({@link WiringGame}), in which peers take
+ * turns to choose their links. It also keeps a hash of all links after each round. From these data it detects whether
+ * the peers have stopped changing their links, or have returned to the links of an earlier round and so may be in a
+ * cycle.
+ */
 final class GameHistory {
     /**
      * The number of consecutive epochs without a change of links after which a game counts as converged. It applies to

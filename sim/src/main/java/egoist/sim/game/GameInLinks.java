@@ -15,8 +15,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks who has opened a link to whom and when, for the policies that read that or decide about their in-links. Other
- * games do without it, because it takes more memory than the overlay.
+ * Tracks the incoming links of each peer in mode {@code game} ({@link WiringGame}): which peer opened each link, and
+ * when. Some neighbour selection policies read this information, or use it to decide which incoming links to accept. If
+ * no policy in the simulation needs it, no instance is created, because the information takes more memory than the
+ * overlay itself.
  */
 final class GameInLinks {
 

@@ -15,8 +15,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The current wirings of a game and the resulting overlay, with true link costs. A link that is used both ways appears
- * in the overlay once per direction, each with its own cost.
+ * Holds the current links of all peers in mode {@code game} ({@link WiringGame}). It stores the neighbours that each
+ * peer has chosen ({@link Wiring}), and keeps the resulting directed graph with the true link costs ({@link Overlay})
+ * up to date. If some peers lie about their costs, it also keeps the graph that the announcements describe.
+ *
+ * <p>A link that carries traffic in both directions appears in the graph as two edges, each with its own cost.
  */
 final class GameLinks {
     /** How the overlay is stored and updated. */

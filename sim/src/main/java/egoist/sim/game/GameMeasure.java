@@ -19,8 +19,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the overlay at the end of each epoch: from all peers in a small game, from a sample in a large one. A small
- * game may also use {@link EstimatedEpochs}.
+ * Measures the path costs of the overlay after each round (<em>epoch</em>) of mode {@code game} ({@link WiringGame}),
+ * and selects the method by the size of the overlay. In a small overlay it computes the paths from all peers, although
+ * {@link EstimatedEpochs} may estimate the early rounds. In a {@linkplain GameConfig#large large} overlay,
+ * {@link SampledEpochs} computes the paths from only a sample of the peers.
  */
 final class GameMeasure {
     private final GameConfig config;

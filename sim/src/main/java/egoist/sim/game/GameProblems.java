@@ -33,8 +33,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each peer of a game knows when it decides, and what its policy chooses then. Decisions are thread-safe as long
- * as the links do not change, unless they use shortlists.
+ * Asks the neighbour selection policy for a peer's new links when the peer has its turn in mode {@code game}
+ * ({@link WiringGame}). It builds the policy's input ({@link WiringProblem}), which holds the candidate neighbours, the
+ * link costs and the current overlay. It also stores the state and the timers that the policy keeps between turns.
+ *
+ * <p>Several threads may compute decisions at once while the links do not change. The exception is a large overlay that
+ * uses {@link Shortlists}, which is not thread-safe.
  */
 final class GameProblems {
     private static final int[] NO_COSTS = {};

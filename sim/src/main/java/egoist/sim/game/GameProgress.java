@@ -4,19 +4,22 @@ import egoist.protocol.annotation.Internal;
 import java.util.function.DoubleUnaryOperator;
 
 /**
- * The progress of a game.
+ * The progress of a simulation in mode {@code game} ({@link WiringGame}), for display to the user. Such a simulation
+ * consists of rounds (<em>epochs</em>), in which each peer has one turn to choose its links. This record holds the
+ * current round and turn, and estimates from them which fraction of the total work is done.
  *
  * @param epochs the number of finished epochs
  * @param planned the maximum number of epochs
- * @param mayRest whether the game ends early if an epoch changes nothing
+ * @param mayRest whether the simulation ends early if an epoch changes nothing
  * @param turns the turns taken in the current epoch
  * @param players the number of turns per epoch
- * @param before the number of games of the same cell that are already finished
- * @param games the total number of games of the cell
+ * @param before the number of games that this simulation has already finished
+ * @param games the number of games in this simulation: 2 if misbehaving peers are compared with honest ones, otherwise
+ *     1
  * @param even whether all epochs take about the same time, and the final measurement as long as several of them; this
  *     holds in a large game whose decisions take constant time
- * @param measured the number of sources from which the end of a large game has been measured so far
- * @param sources the number of sources of that measurement; 0 until it begins
+ * @param measured the number of sampled peers whose paths the final measurement of a large overlay has computed so far
+ * @param sources the number of sampled peers in that measurement; 0 until it begins
  * @hidden
  */
 @Internal

@@ -6,8 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gives the records of a game their times, which ascend in the order of the calls. A timer's record has the time at which the timer was due.
- * The turns of an epoch come before the timers that are due in it, so their records wait here, and get no later time than those of the timers.
+ * Assigns timestamps to the custom measurements that a user's policy records in mode {@code game} ({@link WiringGame}),
+ * and passes the measurements to a {@link RecordSink}, which needs timestamps that never decrease.
+ *
+ * <p>A value recorded in a timer callback gets the time at which the timer was due. A value recorded during a peer's
+ * turn gets the time of that turn. However, all turns of a round run before the timers that fall due in that round.
+ * Values from turns are therefore buffered until a timer records a value or the round ends. Their timestamps are then
+ * lowered to that time if necessary.
  */
 final class GameRecords {
 

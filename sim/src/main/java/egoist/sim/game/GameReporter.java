@@ -1,7 +1,10 @@
 package egoist.sim.game;
 
 /**
- * Reports the steps of one game to a {@link GameWatch}.
+ * Sends progress reports from a simulation in mode {@code game} ({@link WiringGame}) to a listener ({@link GameWatch}).
+ * It holds the values that stay the same throughout the simulation, such as the planned number of rounds and the number
+ * of peers. Callers therefore pass only the current round and turn, and this record builds the complete
+ * {@link GameProgress}.
  *
  * @param even see {@link GameProgress#even}
  */

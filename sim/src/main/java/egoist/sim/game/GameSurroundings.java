@@ -15,8 +15,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the peers of a game can find out under bounded best response. A ping gives half the round trip, never the
- * one-way delay, and the vectors are built from the link costs that peers announce.
+ * Answers the queries that the policy {@link egoist.protocol.policy.bounded.internal.BoundedBestResponse} makes about
+ * other peers in mode {@code game} ({@link WiringGame}), where no real messages are sent. It gives the policy only what
+ * a real peer could find out. A ping yields half the round-trip time, never the true one-way delay. The distances to
+ * the landmark peers, from which the policy estimates path costs, are computed from the link costs that peers announce,
+ * even if those costs are false.
  */
 final class GameSurroundings extends TableSurroundings {
     /** The number of random pairs from which the mean length of a direct link is estimated. */

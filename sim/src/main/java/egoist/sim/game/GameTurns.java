@@ -30,7 +30,14 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the turns of a game: applies each peer's decision to the links, records the changes, and maintains the ring. */
+/**
+ * Carries out the turns of mode {@code game} ({@link WiringGame}), in which one peer after another chooses its links.
+ * For each turn, it gets the peer's choice from {@link GameProblems}, drops the links that other peers refuse, updates
+ * the overlay, and records the change.
+ *
+ * <p>Some policies can leave the overlay disconnected. For those policies, this class also adds and removes a ring
+ * through all peers, for which each peer gives up one of its links ({@link RingDonation}).
+ */
 final class GameTurns {
     /** The number of times that a peer decides again in one turn because the policies of others refused its links. */
     private static final int MAX_RETRIES = 8;

@@ -3,7 +3,9 @@ package egoist.sim.game;
 import egoist.protocol.annotation.Internal;
 
 /**
- * Receives the progress of a game after every turn, on the game's thread. It must be fast and must not affect results.
+ * A listener for the progress of a simulation in mode {@code game} ({@link WiringGame}), for example to update a
+ * progress bar. It is called on the simulation's own thread each time a peer has had its turn to choose links. An
+ * implementation must therefore return quickly, and must not change anything that affects the results.
  *
  * @hidden
  */

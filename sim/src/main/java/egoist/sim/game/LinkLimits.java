@@ -14,10 +14,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enforces the link limits of a game whose peers differ, by their groups or because k is odd. A policy knows only its own limit, and ignores even that if too few
- * peers have room. Here a full peer refuses links of every kind except those of the ring, and a peer that is over its
- * limit at the end of an epoch closes in-links, those of the ring last. A peer with a rule for in-links keeps its
- * limit through {@link GameProblems#screen} instead.
+ * Enforces each peer's maximum number of links in mode {@code game} ({@link WiringGame}) when the policies cannot be
+ * relied on to do so. For example, a policy knows only its own limit, but peers in another group may have a lower one.
+ *
+ * <p>A peer that has reached its limit refuses new incoming links, except those of the ring that keeps the overlay
+ * connected ({@link egoist.protocol.policy.RingDonation}). A peer that is over its limit at the end of a round closes
+ * incoming links, and closes ring links last. If a peer's policy has its own rule for accepting links,
+ * {@link GameProblems#screen} enforces that peer's limit instead.
  */
 final class LinkLimits {
     /**

@@ -20,9 +20,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Measures what a newcomer pays when it joins, with one policy, an overlay wired by another, relative to what best
- * response would cost it (EGOIST, ToN 2011, section V.D). Each newcomer joins separately, has no in-links, and links
- * to k members. Its cost is the mean cost, or width, of its paths to all members.
+ * Measures how well a neighbour selection policy serves a new peer that joins an existing overlay, which another policy
+ * may have built. The result is the new peer's cost divided by the cost that it would have with {@link BestResponse},
+ * the policy that minimizes a peer's own cost. The experiment is from section V.D of the EGOIST paper (ToN 2011).
+ *
+ * <p>Each new peer joins separately, opens k links, and has no incoming links. Its cost is the mean cost of its paths
+ * to all existing peers, or their mean bottleneck bandwidth if the metric is bandwidth.
  *
  * @hidden
  */

@@ -3,10 +3,13 @@ package egoist.sim.game;
 import egoist.protocol.overlay.Wiring;
 
 /**
- * One change of a peer's wiring, and its effect on that peer's cost.
+ * A log entry for one change of a peer's links: the links before and after the change, the reason for it, and the
+ * peer's cost before and after. A peer's cost is the mean cost of its best paths to all other peers.
+ * {@link RewiringLog} creates these entries, and they are written to the result file {@code rewirings.csv}.
  *
- * @param before the wiring before the change
- * @param after the wiring after the change; it differs in its neighbours or in which links are donated
+ * @param before the peer's links before the change
+ * @param after the peer's links after the change; they differ in the neighbours, or in which links serve only to keep
+ *     the overlay connected
  * @param linkCostsBefore the true cost of each link of {@code before}, in thousandths of the metric's unit; -1 if it
  *     has none
  * @param linkCostsAfter the true cost of each link of {@code after}

@@ -16,7 +16,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records every change of wiring and its effect on the peer's cost.
+ * Logs every change of a peer's links as a {@link Rewiring}, so that users can later see what each change gained. For
+ * each change it computes the peer's cost, which is the mean cost of its best paths to all other peers, with the old
+ * links and with the new ones.
+ *
+ * <p>Mode {@code game} reports each change as it happens. The other modes let this class compare two successive samples
+ * of the overlay.
  *
  * @hidden
  */

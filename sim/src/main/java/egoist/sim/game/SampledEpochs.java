@@ -11,9 +11,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the epochs of a large game from sampled sources. The epochs whose cost is reported use all of
- * {@code game.sources}. Earlier epochs appear only in the time series and use a few sources. Their estimates are scaled
- * by the ratio between the two samples in the first reported epoch, so that the series has no step there.
+ * Estimates the path costs of a {@linkplain GameConfig#large large} overlay after each round (<em>epoch</em>) of mode
+ * {@code game}, by computing the paths from only a sample of the peers. The final rounds give the reported cost, and
+ * use the full sample size that {@code game.sources} sets. Earlier rounds appear only in the time series, and use at
+ * most eight peers.
+ *
+ * <p>The first round with the full sample is measured with both samples. All earlier estimates are multiplied by the
+ * ratio of those two results, so that the time series has no jump.
  */
 final class SampledEpochs {
     /** The number of sources in an epoch whose cost is not reported. */

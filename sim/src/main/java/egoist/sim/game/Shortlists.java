@@ -23,10 +23,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reduces the problems of a large game to the few members that a policy needs (see
- * {@link WiringPolicy#nearestNeeded}), so that no row of costs is computed. The policy decides as it would with all
- * members, except that it draws a missing random link from fewer peers. Not thread-safe: each problem is valid until
- * the next is made.
+ * Speeds up large overlays in mode {@code game} ({@link WiringGame}) by offering a peer's policy only a short list of
+ * candidate neighbours, instead of computing the link cost to every peer. The list has the current neighbours, some
+ * random peers, the next peer by id, and as many nearest peers as the policy needs
+ * ({@link WiringPolicy#nearestNeeded}). The policy chooses as it would among all peers, except that its random links
+ * are drawn from the list.
+ *
+ * <p>This class is not thread-safe, and each policy input that it returns is valid only until the next call.
  */
 final class Shortlists {
     private final WiringPolicy policy;

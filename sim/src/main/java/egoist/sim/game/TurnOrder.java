@@ -4,7 +4,11 @@ import egoist.protocol.random.SplitMix64;
 import egoist.sim.random.SeedStreams;
 import java.util.Arrays;
 
-/** The order in which peers take their turns. */
+/**
+ * Determines the order in which the peers choose their links in each round (<em>epoch</em>) of mode {@code game}
+ * ({@link WiringGame}). By default the peers take their turns in the order of their ids. With
+ * {@code game.order: random}, the order is shuffled anew in each round, reproducibly from the random seed.
+ */
 final class TurnOrder {
     private TurnOrder() {}
 

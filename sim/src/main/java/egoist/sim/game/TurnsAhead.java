@@ -10,9 +10,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the decisions of the next turns speculatively, in parallel. They are based on the current links, so they
- * equal those of a sequential game up to the first rewiring; later ones are discarded. The longer no peer has rewired,
- * the more turns are computed ahead.
+ * Uses several threads in mode {@code game} ({@link WiringGame}), although the peers must choose their links one after
+ * another. It speculatively computes the choices of the next few peers in parallel, assuming that no links change in
+ * between. When a peer does change its links, the choices computed for the peers after it are discarded. The result
+ * therefore equals that of a single thread.
+ *
+ * <p>The longer no peer has changed its links, the more choices are computed in advance.
  */
 final class TurnsAhead {
     private static final int MAX_TURNS_AHEAD = 64;

@@ -30,18 +30,22 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays one game in which peers choose their wirings in turn, each knowing the true costs and all links. This is
- * iterative best response (Definition 5 of the PhD thesis), generalized to any policy.
+ * Runs a simulation in mode {@code game}, in which the peers take turns to choose their links and exchange no protocol
+ * messages. Each peer knows the true link costs and the links of all other peers. A round in which every peer has one
+ * turn is called an <em>epoch</em>. This is iterative best response (Definition 5 of the PhD thesis on EGOIST),
+ * generalized to any neighbour selection policy ({@link WiringPolicy}).
  *
- * <p>Costs change only between epochs. Only policies that evaluate the existing overlay can start by joins or from
- * another policy's links; policies that need the donated ring start from random links. They get the ring as in section
- * 3.2 of the CoNEXT 2008 paper: whenever the chosen wirings are not strongly connected, every peer donates a link to a
- * ring ordered by id.
+ * <p>This class sets the simulation up and runs its epochs, and {@link GameTurns} carries out the turns. Link costs
+ * change only between epochs.
  *
- * <p>This class sets a game up and runs its epochs. {@link GameTurns} takes the turns.
+ * <p>Some policies can leave the overlay disconnected. Whenever their chosen links are not strongly connected, every
+ * peer gives up one link to a ring in the order of the ids, as in section 3.2 of the EGOIST paper (CoNEXT 2008).
+ * Policies that use this ring always start from random links. Only policies that evaluate the existing overlay can
+ * instead start with peers that join one by one, or from the links of another policy.
  *
- * <p>A {@linkplain GameConfig#large large} game draws its first links with {@link FirstLinks}, is measured by
- * {@link SampledEpochs}, keeps no log of rewirings, and poses {@link Shortlists} to the policies that accept them.
+ * <p>A {@linkplain GameConfig#large large} overlay avoids the steps that take quadratic time. {@link FirstLinks} draws
+ * its initial links, {@link SampledEpochs} measures it, and its changes of links are not logged. Policies that do not
+ * need to see all peers choose from {@link Shortlists}.
  *
  * @hidden
  */

@@ -1,30 +1,37 @@
 /**
- * Mode game: peers choose their links in turn on true costs, without messages. This is the selfish neighbour selection
- * (SNS) game of the papers. It uses the same policies as mode protocol and scales further. Start at
+ * Implements mode {@code game}, the simulator's fastest mode. The peers take turns to choose their links, know the true
+ * link costs, and exchange no protocol messages. A round in which every peer has one turn is called an <em>epoch</em>.
+ * This is the selfish neighbour selection (SNS) game of the EGOIST papers. Start reading at
  * {@link egoist.sim.game.WiringGame}.
+ *
+ * <p>This mode runs the same neighbour selection policies as the message-level simulator in {@link egoist.sim.engine},
+ * and scales to more peers.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>The game: {@code WiringGame}, with {@code GameConfig} (rules), {@code FirstWirings} (start), {@code GameLinks}
- *       (state), {@code GameProblems} (what a peer knows), {@code GameTurns} (applies decisions),
- *       {@code GameHistory} (convergence) and {@code TurnsAhead} (parallel decisions).
- *   <li>Measuring: {@code GameMeasure}, with {@code EstimatedEpochs} and {@code SampledEpochs}.
- *   <li>Results: {@code GameResult}, {@code EpochSample}, {@code Rewiring}, {@code RewiringLog}. Mode protocol uses
- *       the last three too.
- *   <li>Progress: {@code GameWatch}, {@code GameProgress}.
- *   <li>{@code NewcomerStudy} measures what a late joiner pays.
+ *   <li>Playing: {@code WiringGame} runs the epochs with the settings in {@code GameConfig}. {@code FirstWirings}
+ *       builds the initial links, and {@code GameLinks} holds the current ones. {@code GameProblems} asks a peer's
+ *       policy for new links, and {@code GameTurns} applies them. {@code GameHistory} detects convergence.
+ *   <li>Speed: {@code TurnsAhead} computes turns in parallel. {@code FirstLinks}, {@code Shortlists},
+ *       {@code FloodedBlocks} and {@code BoundedEpochs} avoid quadratic work in large overlays.
+ *   <li>Measuring: {@code GameMeasure}, with {@code EstimatedEpochs} and {@code SampledEpochs}. {@code NewcomerStudy}
+ *       measures the cost of a peer that joins the finished overlay.
+ *   <li>Results: {@code GameResult}, {@code EpochSample}, {@code Rewiring} and {@code RewiringLog}. The other modes
+ *       also use the last three.
+ *   <li>Progress reports: {@code GameWatch} and {@code GameProgress}.
  * </ul>
  *
  * <h2>Threads</h2>
  *
- * <p>One thread plays a game. Worker threads only compute decisions, while the links do not change.
+ * <p>One thread runs a simulation. Worker threads only compute the peers' choices, and only while the links do not
+ * change.
  *
  * <h2>Invariants</h2>
  *
  * <ul>
- *   <li>The result equals that of a sequential game, for any number of threads.
- *   <li>Costs change only between epochs.
+ *   <li>With any number of threads, the result is the same as with one thread.
+ *   <li>Link costs change only between epochs.
  * </ul>
  */
 @NullMarked

@@ -9,11 +9,18 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Selects how a game computes its decisions. The game and its estimate both use this choice, so they cannot disagree.
+ * Selects the optimizations that a simulation in mode {@code game} ({@link egoist.sim.game.WiringGame}) uses when peers
+ * choose their links, based on the number of peers and their policies. For example, in a large overlay a policy may be
+ * offered only a short list of candidate neighbours.
+ *
+ * <p>The simulation and the code that predicts its time and memory both use this record, so the prediction always
+ * assumes the optimizations that are really used.
  *
  * @param grows whether peers join one by one in the first epoch, each deciding with all peers that are present
- * @param sharesVectors whether peers with a {@link LandmarkRule} decide on vectors that are computed once in each epoch
- * @param shortlists whether all other peers decide among a few members, without a row of link costs
+ * @param sharesVectors whether the distances to landmark peers, which a {@link LandmarkRule} needs, are computed once
+ *     per epoch for all peers
+ * @param shortlists whether all other peers choose among a few candidates, so that the link costs to all peers are not
+ *     computed
  */
 public record GamePlan(boolean grows, boolean sharesVectors, boolean shortlists) {
     /**

@@ -13,7 +13,11 @@ import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The pending timers of all peers that take turns. Those with equal times are due in the order of their peers' ids. */
+/**
+ * Holds the pending timers that the peers' policies have set in mode {@code game} ({@link egoist.sim.game.WiringGame}).
+ * That mode has no event queue, so the simulation polls this class for due timers between the peers' turns. Timers are
+ * returned in the order of their times, and timers with equal times in the order of their peers' ids.
+ */
 public final class GameTimers {
     private final Map<Integer, Timers> byPeer = new HashMap<>();
 

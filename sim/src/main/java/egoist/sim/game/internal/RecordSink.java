@@ -1,6 +1,10 @@
 package egoist.sim.game.internal;
 
-/** Receives the numbers that the policies of a game record. The calls never overlap. */
+/**
+ * Receives the custom measurements that a user's neighbour selection policy records during a simulation in mode
+ * {@code game} ({@link egoist.sim.game.WiringGame}). Each measurement is a named number, together with the peer that
+ * recorded it and the simulated time. Calls never overlap, so an implementation needs no locking.
+ */
 @FunctionalInterface
 public interface RecordSink {
     RecordSink NONE = (peer, atMicros, name, value) -> {};
