@@ -9,7 +9,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A value that is computed on a background thread. */
+/**
+ * Computes a value on a new daemon thread, and lets the caller wait for it. Unlike with a plain future, the caller can
+ * give a condition on which it stops waiting, for example that the user has pressed Ctrl-C. The computation is then
+ * left running, and its result is ignored. If the computation fails, the caller gets the original exception without a
+ * wrapper.
+ */
 final class BackgroundValue<T extends @Nullable Object> {
     private static final long POLL_MILLIS = 50;
 

@@ -4,7 +4,12 @@ import egoist.protocol.overlay.Overlay;
 import egoist.sim.fault.Fault;
 import java.util.List;
 
-/** The faults that are active at one time. A link across a partition, or with a paused end, carries nothing, even before its peers notice that. */
+/**
+ * Removes from the overlay graph the links that injected faults make unusable at a given time, so that a check of
+ * connectivity does not count them. A link is unusable if it crosses a network partition, or if the peer at either end
+ * is paused. Such a link delivers nothing, even while its peers have not noticed the fault and still list the link as
+ * open.
+ */
 record BlockedLinks(List<Fault> active) {
     static BlockedLinks at(long micros, List<Fault> faults) {
         // A check precedes the events of its instant.

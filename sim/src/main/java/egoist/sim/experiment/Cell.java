@@ -7,16 +7,21 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The unit of work: one policy with one degree in one world. It is serializable because it may run on another machine.
+ * Identifies one simulation within an experiment: one neighbour selection policy, with one random seed and one
+ * combination of settings, such as the number of peers and the number of links per peer. The code calls such a
+ * simulation a <em>cell</em>. It is the unit of work that is scheduled, stored and resumed.
+ *
+ * <p>This record is serializable, because the simulation may run on another machine.
  *
  * @param index its position in the experiment, from 0; results are always reported in this order
- * @param point its values on the axes of the sweep
+ * @param point the values of the further settings that the scenario varies
  * @param peers the number of peers n
  * @param metric the name of the metric
- * @param degree k
+ * @param degree k, the number of links per peer
  * @param policy the index of the policy in the scenario's list
  * @param label the policy's label in tables and files
- * @param seed the number of the replication, from 0; cells with equal point, peers and seed share one world
+ * @param seed the number of the repetition, from 0; simulations with equal {@code point}, {@code peers} and
+ *     {@code seed} share one network
  * @hidden
  */
 @Internal

@@ -19,7 +19,14 @@ import java.util.function.IntFunction;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
-/** Gives the policies of a cell what they need to know about its run, beyond the problems that they are posed. */
+/**
+ * Prepares the neighbour selection policies for one simulation ({@link Cell}) by giving them information that is not
+ * part of their normal input. For example, some baseline policies need the delays between all pairs of peers, and a
+ * user's policy may ask for a random key for each peer.
+ *
+ * <p>It also tells the applications that are measured on the final overlay, such as a broadcast, how the policy affects
+ * forwarding, for example that it allows no relaying.
+ */
 final class CellBaselines {
     private CellBaselines() {}
 

@@ -12,7 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Applies the settings of a scenario's groups to the policy and the preferences of one cell. */
+/**
+ * Prepares one simulation ({@link Cell}) of a scenario that divides its peers into groups with settings of their own.
+ * It combines the groups' neighbour selection policies and numbers of links into one {@link MixedPolicy}, which lets
+ * each peer act by the settings of its group. It also applies the groups' weights, which say how important their peers
+ * are as destinations.
+ */
 final class CellGroups {
     private CellGroups() {}
 

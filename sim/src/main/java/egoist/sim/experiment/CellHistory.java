@@ -11,7 +11,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Adds what the scenario and the network know to the recorded events of a cell. */
+/**
+ * Opens the event log of a finished simulation ({@link Cell}) as a {@link History}, from which a user's program
+ * computes its own measurements. The stored log has only events, such as joins and changes of links. This class adds
+ * what the scenario and the simulated network define: each peer's location and group, the link costs, and the length of
+ * the warm-up and of the simulation.
+ */
 final class CellHistory {
     private CellHistory() {}
 

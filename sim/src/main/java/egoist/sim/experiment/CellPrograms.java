@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Creates new instances of the user's policies and forwarding rules for each single run (cell) of an experiment, so
- * that no state carries over from one run to the next.
+ * Creates fresh instances of the neighbour selection policies and forwarding rules that a user has supplied as code,
+ * for use in one simulation ({@link Cell}). State that the user's code keeps therefore cannot carry over from one
+ * simulation to the next. Closing this object closes all instances that it created. Built-in policies are shared
+ * between simulations instead.
  */
 final class CellPrograms implements AutoCloseable {
     private final List<CheckedPolicy> made = new ArrayList<>();

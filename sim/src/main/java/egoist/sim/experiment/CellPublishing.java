@@ -22,7 +22,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Prepares the block {@code messages} for one cell, and holds the files of its raw data open. */
+/**
+ * Sets up the application messages that peers publish during one simulation ({@link Cell}), as the {@code messages}
+ * block of the scenario describes them. If lost messages are to be fetched again ({@code messages.repair}), the
+ * simulator spreads them with the code of real nodes. Otherwise this class runs a simpler model that only applies the
+ * forwarding rule ({@link UnrepairedMessages}).
+ *
+ * <p>If the scenario asks for a log of every delivery, this class also keeps the log's files open until it is closed.
+ */
 final class CellPublishing implements AutoCloseable {
     private static final int PROGRESS_STEPS = 1000;
 

@@ -10,7 +10,12 @@ import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the history of a running cell, and passes what its policies record to that history and to the statistics. */
+/**
+ * Receives the custom measurements that a user's policy records during one simulation ({@link Cell}). It adds each
+ * value to the summary statistics ({@link RecordStatistics}), and also writes the value to the simulation's event log
+ * if one is kept. At a checkpoint it saves the statistics and the length of the log, so that a resumed simulation can
+ * continue both.
+ */
 final class CellRecorder implements RecordListener {
     private final @Nullable HistoryWriter history;
     private RecordStatistics statistics;

@@ -5,7 +5,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one cell. {@link Experiment} is the main implementation.
+ * A function that runs one simulation ({@link Cell}) to its end and returns the result. {@link ExperimentRunner} calls
+ * it on a thread pool for each simulation of an experiment, and so does not need to know how a simulation works.
+ * {@link Experiment} is the main implementation.
  *
  * @hidden
  */

@@ -18,11 +18,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The inputs of a cell whose peers exchange messages. They are the same in the modes protocol and live.
+ * Translates a scenario into the simulator's inputs ({@link Setting}) for one simulation ({@link Cell}): the
+ * configuration of the peers, the network, the churn and the faults. Mode {@code protocol}, which simulates every
+ * message, and mode {@code live}, which uses real sockets, get the same inputs.
  *
- * @param actual the run that the scenario describes
- * @param honest the same run without misbehaviour and without the audits against it. It has messages only if they
- *     affect the links
+ * <p>The record holds two versions of the inputs. If the scenario has cheating peers, the second version gives a
+ * baseline in which all peers are honest.
+ *
+ * @param actual the inputs that the scenario describes
+ * @param honest the same inputs without cheating, and without the checks that detect it. They include published
+ *     messages only if those affect the choice of links
  */
 record CellSettings(Setting actual, Setting honest) {
     static CellSettings of(Scenario scenario, Cell cell, Worlds.Shared shared, int threads) {

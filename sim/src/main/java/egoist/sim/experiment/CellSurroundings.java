@@ -7,7 +7,11 @@ import egoist.sim.network.internal.PeerWeights;
 import egoist.sim.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 
-/** Describes an overlay in a cell's world, for applications and forwarding rules. */
+/**
+ * Builds the input ({@link Surroundings}) for the models that send traffic over a simulated overlay, such as a
+ * broadcast or a file transfer. It combines the overlay's links with the facts about the simulated network: the delays
+ * and bandwidths, each peer's location, group and weight, and which peers refuse to relay.
+ */
 final class CellSurroundings {
     private CellSurroundings() {}
 

@@ -10,8 +10,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the progress of running cells and decides when simulations are checkpointed. It is called on the cells'
- * threads and must not affect results.
+ * The callbacks through which a running simulation ({@link Cell}) communicates with the command that started it. The
+ * simulation reports its progress, asks whether a checkpoint is due, and asks where to write its checkpoints and logs.
+ * By default the methods ignore the progress and keep no files.
+ *
+ * <p>The methods are called on the threads of the simulations, several of which may run at once. An implementation must
+ * not change anything that affects the results.
  *
  * @hidden
  */

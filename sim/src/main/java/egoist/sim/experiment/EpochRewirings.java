@@ -7,8 +7,11 @@ import egoist.sim.scenario.Scenario;
 import java.util.List;
 
 /**
- * Counts the changes of links after the warm-up. A peer counts as rewired once in each epoch in which it opens a link,
- * however many samples an epoch has. Epochs are counted from the end of the warm-up.
+ * Measures how often peers change their links after the warm-up of a simulation. It reports the number of peers that
+ * opened a link, the number of new links, and the number of refused requests, each per <em>epoch</em>. An epoch is the
+ * period in which every peer reconsiders its links once.
+ *
+ * <p>A peer that opens several links in one epoch counts as one peer. The first epoch begins at the end of the warm-up.
  */
 final class EpochRewirings {
     private final long warmupMicros;

@@ -12,7 +12,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Tells the user when peers have sent more control traffic than their budget. */
+/**
+ * Creates a warning for the user if the peers of a finished simulation sent more control traffic than their policy's
+ * setting {@code budget-kbps} allows. An excess of up to 5 % is tolerated. If groups of peers have policies of their
+ * own, the warning says instead that the budget could not be checked, because traffic is not counted per group.
+ */
 final class ExceededBudget {
     /** Peers may spend in the measured time what they saved before it, so a small excess means nothing. */
     private static final double TOLERANCE = 1.05;

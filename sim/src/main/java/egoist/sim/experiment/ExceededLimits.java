@@ -12,8 +12,12 @@ import egoist.sim.scenario.Scenario;
 import java.util.List;
 
 /**
- * Reports peers that end a game with more links than their limit. Equal peers keep their limit by their policy alone,
- * which overlooks the ring, and a link that both ends opened until one of them moves it.
+ * Creates a warning for the user if a peer ends a simulation in mode {@code game} ({@link egoist.sim.game.WiringGame})
+ * with more links than its policy allows. When all peers have the same settings, the simulator may leave it to the
+ * policy to respect that limit, and the policy can miss two cases.
+ *
+ * <p>First, links may be added to form a ring that keeps the overlay connected. Second, two peers that have opened
+ * links to each other count as having one link, which becomes two links when one of the peers moves its link elsewhere.
  */
 final class ExceededLimits {
     private ExceededLimits() {}

@@ -55,7 +55,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the cells of a grid, each as a wiring game or as a message-level simulation, in the world of its seed.
+ * Runs the individual simulations ({@link Cell}) of an experiment. For each simulation, it gets the network for the
+ * random seed, prepares the neighbour selection policy, runs the peers, and collects the measurements in a
+ * {@link Replication}.
+ *
+ * <p>The scenario's mode determines how the peers run. {@link GameRun} lets them choose links in turn without messages,
+ * {@link SimulationRun} simulates every message, and {@link LiveRun} runs them on real sockets.
  *
  * @hidden
  */

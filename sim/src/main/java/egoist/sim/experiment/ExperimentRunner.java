@@ -22,8 +22,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs cells on a thread pool and delivers their results in cell order, so that output does not depend on the number
- * of threads. A cell whose policy ignores k is run once, and its result is used for every k.
+ * Runs the simulations ({@link Cell}) of an experiment on a thread pool. It delivers the results in the order in which
+ * the simulations are listed, not in the order in which they finish, so the output does not depend on the number of
+ * threads.
+ *
+ * <p>Some policies, such as a full mesh, ignore the configured number of links per peer. Simulations that differ only
+ * in that number are then run once, and share the result.
  *
  * @hidden
  */

@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a cell of the flood workload with the real peer code, and counts the messages delivered after the warm-up. */
+/**
+ * Runs one simulation of the flooding benchmark ({@link FloodWorkload}), which is used to compare the speed of
+ * simulators. The peers run the real protocol code, but keep fixed links and only flood link-state announcements. The
+ * main result is the number of messages that were delivered after the warm-up.
+ */
 final class FloodRun {
     private static final int MAX_LINK_MICROS = 201_000;
 

@@ -40,7 +40,13 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Plays a cell as a wiring game. If peers misbehave, it plays a second, honest game as the baseline. */
+/**
+ * Runs one simulation ({@link Cell}) in mode {@code game}, in which the peers choose their links in turn and exchange
+ * no protocol messages. It sets up a {@link WiringGame} from the scenario, runs it, and measures the final overlay.
+ *
+ * <p>If the scenario has cheating peers, it runs the same simulation a second time with only honest peers, to report
+ * how much the cheating changed the path costs.
+ */
 final class GameRun {
     private final Scenario scenario;
     private final Cell cell;

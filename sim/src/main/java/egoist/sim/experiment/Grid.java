@@ -18,10 +18,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Enumerates the cells (single runs) of a sweep. A <em>point</em> is one combination of values of the swept
- * parameters. The grid holds the scenario for each point, and a condition that selects which cells to run.
+ * Lists all simulations ({@link Cell}) of a parameter sweep. There is one simulation for each combination of policy,
+ * number of peers, metric, number of links per peer, random seed, and any further settings that the scenario varies.
+ * The condition {@code where} can exclude some combinations.
  *
- * @param scenarios the scenario at each point, in the order of the axes
+ * <p>One combination of values of the further settings is called a {@link Point}. The grid holds a complete scenario
+ * for each such combination.
+ *
+ * @param scenarios the scenario for each combination of the further settings, in the order of the sweep
  * @hidden
  */
 @Internal

@@ -25,8 +25,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures each group of peers on the final overlay of a cell. Outside a game, its missing paths are means over time
- * instead. Costs are defined as in {@code OverlayCosts}, so a group of all peers has the figures of the whole overlay.
+ * Computes separate results for each group of peers, when a scenario divides its peers into groups. The results include
+ * the path costs from and to the group, its numbers of links, and the time that a broadcast takes. They are measured on
+ * the final overlay. The exception is the fraction of unreachable pairs, which is averaged over time in all modes but
+ * {@code game}.
+ *
+ * <p>Costs are defined as in {@link egoist.sim.measure.OverlayCosts}, so a group that contains all peers has the same
+ * results as the whole overlay.
  */
 final class GroupMeasures {
     /** The number of messages per group in a large overlay whose scenario does not ask for propagation times. */

@@ -16,7 +16,17 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reports patterns in the final links that a policy's author has hardly intended. */
+/**
+ * Examines the final links of a simulation, and warns the user about two patterns that the author of a neighbour
+ * selection policy probably did not intend:
+ *
+ * <ul>
+ *   <li>Many pairs of peers have chosen each other, although one link between them already carries traffic in both
+ *       directions. Each such pair wastes a link.
+ *   <li>Most links lead to peers that joined earlier than the peer that opened the link. This suggests that peers keep
+ *       the neighbours that they found when they joined.
+ * </ul>
+ */
 final class LinkNotes {
     private static final double MIN_LOST_SHARE = 0.05;
 

@@ -17,7 +17,11 @@ import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the peers of a cell on real nodes, reporting to a {@link CellWatch}. */
+/**
+ * Runs one simulation ({@link Cell}) in mode {@code live}, in which the peers use real sockets and real time. It hands
+ * the peers to a {@link LiveDriver}, or to several hosts, and receives callbacks while they run. It passes their events
+ * and samples to the measuring code ({@link Observations}), and their progress to a {@link CellWatch}.
+ */
 record LiveRun(
         Cell cell,
         Stage stage,

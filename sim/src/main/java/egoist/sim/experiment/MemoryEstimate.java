@@ -18,9 +18,12 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * An estimate of a run's peak heap use, within a factor of two. For simulations it is fitted to the peak live heap
- * while all peers join. For games it counts cost tables, links and the samples of every epoch. Data files are not
- * counted.
+ * An estimate of the peak heap memory that a set of simulations will need, made before they start. It is accurate to
+ * within a factor of two, and does not include the data files that a scenario reads.
+ *
+ * <p>For mode {@code protocol}, which simulates every message, the formula is fitted to the peak of the live heap while
+ * all peers join. For mode {@code game} ({@link egoist.sim.game.WiringGame}), the formula adds up the tables of link
+ * costs, the links, and the measurements of every round.
  *
  * @param bytes the estimated peak
  * @param biggest a description of the largest part

@@ -7,7 +7,12 @@ import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.scenario.Scenario;
 import java.util.stream.Stream;
 
-/** Estimates roughly what published messages add to the time and memory of a cell; 0 if there are none. */
+/**
+ * Roughly predicts how much CPU time and heap memory a simulation needs for the application messages that its peers
+ * publish. The prediction depends on the rate and size of the messages, the forwarding rule, and the size of the
+ * overlay. It is 0 if the scenario publishes no messages. {@link TimeEstimate} and {@link MemoryEstimate} add it to
+ * their estimates for the overlay itself.
+ */
 final class MessageModel {
     /** The CPU time for one packet, from its sending to its effect. */
     private static final double PACKET_SECONDS = 4e-6;

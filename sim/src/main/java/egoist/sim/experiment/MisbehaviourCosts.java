@@ -6,7 +6,11 @@ import egoist.sim.misbehaviour.Claims;
 import egoist.sim.result.ResultColumn;
 import java.util.List;
 
-/** Averages the costs of misbehaving peers and of honest peers separately, over epochs or checks. */
+/**
+ * Measures who gains and who loses when some peers cheat, for example by announcing false link costs. It averages the
+ * path costs of the cheating peers and of the honest peers separately over the course of a simulation. Each average is
+ * then divided by the average of the same peers in a second simulation, in which no peer cheats.
+ */
 final class MisbehaviourCosts {
     /** The sum and the number of the costs of honest peers (index 0) and of misbehaving peers (index 1). */
     private final double[] sums = new double[2];

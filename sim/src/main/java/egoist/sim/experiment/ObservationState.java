@@ -11,7 +11,11 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The state that {@link Observations} has accumulated. A checkpoint stores it together with the simulation. */
+/**
+ * Holds the measurements that {@link Observations} has collected so far in a running simulation, such as the samples of
+ * path costs and the counts of changed links. The data are in a class of their own so that a checkpoint can save them
+ * together with the simulator. A resumed simulation then reports the same results as an uninterrupted one.
+ */
 final class ObservationState {
     final List<EpochSample> samples = new ArrayList<>();
     /** The traffic sent up to the end of the warm-up. */

@@ -35,8 +35,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures a running cell. Samples give the true costs over the open links, and the far more frequent checks give the missing
- * paths. Rewirings and traffic are counted from the end of the warm-up.
+ * Measures the overlay while a simulation runs in mode {@code protocol} or {@code live}. It takes two kinds of
+ * measurement. A <em>sample</em> computes the true costs of the paths over the current links. A <em>check</em> only
+ * finds the pairs of peers that have no path ({@link PathChecker}), and runs far more often, so that it catches short
+ * outages.
+ *
+ * <p>This class also counts the changes of links and the traffic, starting at the end of the warm-up.
  */
 final class Observations {
     private static final Message.Kind[] KINDS = Message.Kind.values();

@@ -11,7 +11,11 @@ import java.util.TreeMap;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.LongStream;
 
-/** The share of pairs without a path over time. The result of a check holds until the next one. It is part of a checkpoint. */
+/**
+ * A time series of the fraction of peer pairs that have no path through the overlay. {@link Recovery} uses it to
+ * compute how long the overlay took to recover from an injected fault. The series is a step function: each measured
+ * value holds until the next measurement. It is saved in the simulation's checkpoints.
+ */
 final class OutageSeries {
     /** Shares that differ by less than this are equal but for rounding. */
     static final double EPSILON = 1e-11;

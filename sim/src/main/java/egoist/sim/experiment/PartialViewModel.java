@@ -8,8 +8,9 @@ import egoist.sim.group.internal.GroupShare;
 import egoist.sim.scenario.Scenario;
 
 /**
- * Roughly estimates the time and memory of a simulation with partial views. Both are nearly linear in the number of
- * peers.
+ * Roughly predicts the CPU time and the heap memory of a simulation in which each peer knows only a sample of the other
+ * peers ({@code protocol.view: partial}). Both grow almost linearly with the number of peers. {@link TimeEstimate} and
+ * {@link MemoryEstimate} use this prediction before the simulation starts.
  */
 final class PartialViewModel {
     /** The CPU time for one virtual second of one link of a peer. */

@@ -27,11 +27,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the missing paths of a running cell at each of its {@link PathChecks}. Most outages last seconds, so samples would
- * miss them or count them for a whole minute.
+ * Finds the pairs of peers that have no path through the overlay, at frequent times during a simulation
+ * ({@link PathChecks}). Most outages last only seconds. The measurements of path costs are much rarer, so they would
+ * miss such an outage or overstate its length.
  *
- * <p>Usually the components of the overlay give all missing paths. They do not if relays are limited or peers misbehave.
- * Then each check searches from some of the peers, which take turns.
+ * <p>Usually the strongly connected components of the overlay show all pairs without a path. That method fails if paths
+ * have a hop limit or if peers cheat. Each check then searches for paths from a subset of the peers, and successive
+ * checks use different subsets.
  */
 final class PathChecker {
     /** A check gives up on the components of a large overlay after the time of this many searches. */

@@ -5,7 +5,12 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Computes the mean share that the other peers' preferences give to each peer. */
+/**
+ * Computes how popular each peer is as a destination, when a scenario makes some destinations more important than
+ * others. Each peer gives a weight to every other peer ({@link egoist.protocol.policy.Preference}). This class
+ * normalizes each peer's weights so that they add up to 1. The popularity of a peer is then the mean of the weights
+ * that the other peers give to it.
+ */
 final class Popularity {
     private Popularity() {}
 

@@ -10,7 +10,11 @@ import egoist.sim.scenario.Scenario;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Detects a user's policy that is judged by links that it never chose, because it keeps the random ones that it starts with. */
+/**
+ * Detects that a user's neighbour selection policy has never replaced any of the random links with which its peers
+ * started. This can happen if the policy only fills free link slots. The results then describe a random overlay rather
+ * than the policy. This class marks such a simulation in its results, so that the user gets a warning.
+ */
 final class RandomStart {
     private RandomStart() {}
 

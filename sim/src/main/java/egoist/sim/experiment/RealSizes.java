@@ -6,7 +6,12 @@ import egoist.sim.measure.Measured;
 import egoist.sim.scenario.Scenario;
 import java.util.List;
 
-/** Prices the messages of partial views as if they had a real node's headers and records. Sizes are in bytes. */
+/**
+ * Estimates how much control traffic a simulated overlay would cause on a real network, if each peer knows only a
+ * sample of the others ({@code protocol.view: partial}). The simulator counts only the encoded messages. This class
+ * adds the IP, UDP, TCP and TLS headers. It also adds, for each peer that a message names, the signed address record
+ * that a real node would send. All sizes are in bytes.
+ */
 final class RealSizes {
     /** All other messages are frames on a link. */
     private static final List<Kind> DATAGRAMS =

@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Summarizes what the policies of a cell record. For each name it keeps a sum, each peer's latest value and a bounded number of
- * samples, so it does not grow with the number of calls. It is part of a checkpoint.
+ * Summarizes the custom measurements that a user's policy records during a simulation, for the result file
+ * {@code measures.csv}. Each measurement is a number with a name. For each name, this class keeps a sum and a count,
+ * each peer's latest value, and a time series of limited length. Its memory use therefore does not grow with the number
+ * of recorded values. The summary is saved in the simulation's checkpoints.
  */
 final class RecordStatistics {
     /** A longer run keeps every second sample, or every third, and so on. */

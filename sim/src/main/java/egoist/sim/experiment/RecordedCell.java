@@ -12,8 +12,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Measures the samples of a real overlay as those of a simulation, without the figures that one member cannot see. The samples
- * are also its only checks for missing paths.
+ * Computes the results for a real overlay from a series of snapshots that one of its nodes provided. It uses the same
+ * measuring code as a simulation, so the real and the simulated results can be compared.
+ *
+ * <p>Results that a single node cannot observe, such as the total control traffic, are reported as unknown. Outages
+ * between two snapshots are not detected.
  */
 record RecordedCell(Scenario scenario, Cell cell, Worlds.Shared shared, Observations observations) {
     /** @param ownLinks whether the peers' wirings have only the links that they chose */

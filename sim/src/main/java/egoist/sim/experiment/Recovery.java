@@ -19,14 +19,15 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Finds how many paths a run's timed faults have cost at worst, and how long the overlay took to recover.
+ * Computes two results for a simulation with injected faults: the largest fraction of peer pairs that had no path, and
+ * the time that the overlay took to recover. Its input is the time series of that fraction ({@link OutageSeries}).
  *
- * <p>An <em>episode</em> lasts from a fault until the overlay has recovered, and includes all faults that happen in between. Its
- * recovery counts from the last of them that has cut a path, so the time describes the overlay and not the order of the faults.
+ * <p>The overlay has recovered when the fraction returns to its level before the first fault and stays there. One good
+ * measurement is not enough, because peers may break paths again while repairing the overlay. Waiting for the last bad
+ * measurement would wrongly include unrelated changes of links.
  *
- * <p>The overlay has recovered when the share of missing paths is back at its level before the first fault, and stays there. The first
- * good check would not do, because peers may close links seconds after a partition has ended, or split the overlay while they repair
- * it. Neither would the last bad one, which may be a rewiring an hour later.
+ * <p>Faults that occur before the overlay has recovered form one <em>episode</em>. Its recovery time starts at the last
+ * fault that broke a path, so the spacing of the faults does not inflate the result.
  */
 final class Recovery {
     /** The number of checks for which a recovery, or a relapse, must last. */

@@ -16,14 +16,19 @@ import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one cell. Figures are in the metric's display unit: ms, load or Mbit/s.
+ * The result of one simulation ({@link Cell}): its summary values, such as the mean path cost, its time series, its
+ * final links and its traffic. The name comes from statistics, where a replication is one repetition of an experiment
+ * with its own random seed.
  *
- * @param figures the standard figures; NaN if one does not apply
+ * <p>The summary values use the unit in which the metric is displayed, such as milliseconds for delay and Mbit/s for
+ * bandwidth.
+ *
+ * @param figures the standard summary values; NaN if one does not apply
  * @param samples one per epoch
- * @param wirings the final wiring of each peer
+ * @param wirings the final links of each peer
  * @param overlay the final links with their true costs, in thousandths of the display unit
  * @param traceHash a fingerprint of the whole run
- * @param traffic the protocol traffic by message type; empty in a game
+ * @param traffic the protocol traffic by message type; empty in mode {@code game}
  * @param measures additional measurements
  * @param mostRelays the maximum number of intermediate peers on the policy's routes
  * @param pathQuantiles the quantiles of the final path costs, if the run has already computed them; otherwise null

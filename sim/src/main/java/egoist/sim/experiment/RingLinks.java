@@ -9,7 +9,14 @@ import egoist.sim.scenario.Scenario;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** Decides which policies run with the ring, and counts the links that it takes from them. */
+/**
+ * Decides whether a simulated policy gets a fallback ring, and counts the links in that ring. When the chosen links
+ * leave the overlay disconnected, each peer gives up one link to form a ring through all peers
+ * ({@link egoist.protocol.policy.RingDonation}). Policies that model other systems run without this ring by default,
+ * unless their own rules cannot keep an overlay connected.
+ *
+ * <p>The count appears in the results, and shows how many of the links the policy did not choose itself.
+ */
 final class RingLinks {
     private RingLinks() {}
 

@@ -11,7 +11,13 @@ import egoist.sim.scenario.Scenario;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Reports the cost of landmark routes on the final overlay of bounded best response, beside that of shortest paths. */
+/**
+ * Measures how much longer routes become if peers do not know the whole overlay, and must route by their distances to a
+ * few landmark peers ({@link LandmarkRoutes}). It applies to the final overlay of the policy
+ * {@link egoist.protocol.policy.bounded.internal.BoundedBestResponse}, whose peers keep such distances. The results are
+ * the mean cost of those routes, their stretch relative to the shortest paths, and the fraction of pairs that have no
+ * such route.
+ */
 final class RouteCosts {
     private RouteCosts() {}
 

@@ -10,9 +10,12 @@ import java.util.BitSet;
 import java.util.function.Function;
 
 /**
- * Measures the efficiency (CoNEXT 2008, section 4.4) of peers that route with their current views. A path over a
- * departed peer or a closed link counts 0 until its source learns of the change. Large overlays are sampled with
- * evenly spaced sources.
+ * Measures how well routing works under churn, when each peer computes its routes from its own, possibly outdated,
+ * link-state database. A route fails if it passes through a peer that has left or a link that has closed.
+ *
+ * <p>The results are the fraction of failed routes and the <em>efficiency</em>, as defined in section 4.4 of the EGOIST
+ * paper (CoNEXT 2008). Efficiency is the mean of 1 / (route cost) over all pairs of peers, where a failed route counts
+ * as 0. In a large overlay, only the routes from a sample of the peers are computed.
  */
 final class RoutingViews {
     private static final int SOURCES = 64;

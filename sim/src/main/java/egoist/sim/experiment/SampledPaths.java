@@ -17,11 +17,13 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures a large simulation from sampled sources. They are drawn as in a large game, but among the peers that are
- * present, so without churn both modes measure from the same peers.
+ * Estimates the path costs of a simulated overlay that is too large for an all-pairs search, by computing the paths
+ * from only a sample of the online peers. It serves the modes in which peers exchange messages. The sample is drawn in
+ * the same way as in mode {@code game} ({@link egoist.sim.game.WiringGame}), so without churn all modes measure from
+ * the same peers, and their results can be compared.
  *
- * @param count the number of sources
- * @param weights for each peer its row of preference weights, or null for uniform preferences
+ * @param count the number of peers in the sample
+ * @param weights for each peer, the weight that it gives to each destination; null if all weights are equal
  */
 @SuppressWarnings("ArrayRecordComponent")
 record SampledPaths(CostTable direct, int count, int @Nullable [] @Nullable [] weights, long penalty, int mostRelays) {

@@ -19,7 +19,11 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Computes the figures and measures of peers that exchange messages, from their samples. */
+/**
+ * Turns the measurements of a finished simulation ({@link Observations}) into its result ({@link Replication}). It
+ * averages the path costs after the warm-up, converts the traffic to bits per peer and second, and adds the results on
+ * churn. It serves the modes {@code protocol} and {@code live}, in which peers exchange messages.
+ */
 final class SimulationResults {
     private SimulationResults() {}
 

@@ -19,7 +19,12 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one simulation from its start or its last checkpoint to its end, reporting to a {@link CellWatch}. */
+/**
+ * Runs one simulation ({@link Cell}) in mode {@code protocol}, in which the discrete-event {@link Simulator} delivers
+ * every message. It resumes from the last checkpoint if there is one, and then advances in steps of one simulated
+ * second, taking measurements as they fall due. After each step it reports its progress to a {@link CellWatch}, and
+ * writes a checkpoint if one is due or the user has stopped the run.
+ */
 final class SimulationRun {
     /** The virtual time between two progress reports to the {@link CellWatch}. */
     private static final long STEP_MICROS = 1_000_000;

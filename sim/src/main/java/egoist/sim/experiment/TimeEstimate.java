@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An estimate of the time that cells take on one core. A rough model is scaled to the finished cells that differ only
- * in seed. Without such cells, it is calibrated with any other finished cells.
+ * An estimate of how long a list of simulations will take on one CPU core, so that the user can be told how long to
+ * wait. It starts from a rough formula for each simulation. If a simulation with the same settings and another random
+ * seed has already finished, the formula is scaled to match that measured time. Otherwise it is calibrated with all
+ * simulations that have finished.
  *
  * @param seconds the total time on one core
- * @param known the number of finished cells that the estimate is based on; 0 for the model alone
- * @param cores the greatest number of cores that the cells can keep busy, at least 1
+ * @param known the number of finished simulations on which the estimate is based; 0 for the formula alone
+ * @param cores the greatest number of cores that the simulations can keep busy, at least 1
  * @hidden
  */
 @Internal

@@ -6,7 +6,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 
-/** Combines the lengths of paths, which are sampled, with the shares of missing paths, which are means over time. */
+/**
+ * Corrects a simulation's mean cost for outages that fall between its measurements. The mean cost includes a penalty
+ * for each pair of peers without a path. Path costs are measured only occasionally, whereas the fraction of pairs
+ * without a path is checked often and averaged over time ({@link PathChecker}).
+ *
+ * <p>This class combines both: {@code cost = pathCost * (1 - fraction) + penalty * fraction}. It also corrects the
+ * other results that depend on that fraction.
+ */
 final class TimeMeans {
     private TimeMeans() {}
 

@@ -14,7 +14,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Applies links and traffic preferences that are read from files to the peers of a run's simulated network. */
+/**
+ * Maps the contents of a user's input files to the peers of one simulation. A file may give fixed links, or weights
+ * that make some destinations more important than others, and may name the hosts of a measured data set. Which peer
+ * runs on which host depends on the random seed. The names can therefore be converted to peer ids only after the
+ * simulated network ({@link egoist.sim.network.World}) has been generated.
+ */
 final class WorldWirings {
     private WorldWirings() {}
 

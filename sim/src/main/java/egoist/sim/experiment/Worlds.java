@@ -23,8 +23,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates each world (the network generated from one seed) when the first cell needs it, and releases it after the
- * last such cell has run. All policies and degrees with the same seed therefore share one world. Thread-safe.
+ * A cache of the simulated physical networks ({@link World}) of an experiment. Simulations that differ only in their
+ * policy, metric or number of links per peer share one network, so that policies are compared under identical
+ * conditions. A network is generated when the first simulation needs it, and released when the last simulation that
+ * uses it has finished. This class is thread-safe.
  */
 final class Worlds {
     private final Grid grid;

@@ -1,30 +1,38 @@
 /**
- * Runs the cells of an experiment in parallel and reproducibly. A <em>cell</em> is one policy, k, n, metric and seed;
- * its <em>world</em> is the network that the seed generates. Start at {@link egoist.sim.experiment.ExperimentRunner}.
+ * Plans the simulations of an experiment, runs them in parallel, and measures each one. The code calls one simulation a
+ * <em>cell</em> ({@link egoist.sim.experiment.Cell}): one policy with one random seed and one combination of settings.
+ * It calls the physical network that a seed generates a <em>world</em>. Start reading at
+ * {@link egoist.sim.experiment.Experiment}, which runs one simulation, and then
+ * {@link egoist.sim.experiment.ExperimentRunner}, which schedules them.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>Planning: {@code Grid}, {@code Cell}, {@code TimeEstimate}, {@code MemoryEstimate}, and their models
- *       {@code LargeGameModel} and {@code PartialViewModel}.
- *   <li>Scheduling: {@code ExperimentRunner}, {@code CellRun}, {@code CellWatch}.
- *   <li>One cell: {@code Experiment} prepares it with {@code Worlds}, {@code WorldWirings} and {@code CellPrograms},
- *       then uses {@code GameRun}, {@code SimulationRun} or {@code FloodRun}.
- *   <li>Measurement: {@code Observations} (state in {@code ObservationState}, background work in {@code BackgroundValue}),
- *       {@code SampledPaths}, {@code RoutingViews}, {@code MisbehaviourCosts}, {@code RingLinks}.
- *   <li>Results: {@code Replication}, {@code KindTraffic}.
+ *   <li>Planning: {@code Grid} lists the simulations. {@code TimeEstimate} and {@code MemoryEstimate} predict what they
+ *       need, with {@code LargeGameModel}, {@code PartialViewModel} and {@code MessageModel}.
+ *   <li>Scheduling: {@code ExperimentRunner} calls a {@code CellRun} for each simulation, which reports its progress to
+ *       a {@code CellWatch}.
+ *   <li>One simulation: {@code Experiment} prepares it with {@code Worlds}, {@code WorldWirings}, {@code CellPrograms}
+ *       and {@code CellGroups}. It then uses {@code GameRun}, {@code SimulationRun} or {@code LiveRun}, depending on
+ *       the scenario's mode, or {@code FloodRun} for the flooding benchmark.
+ *   <li>Measuring: {@code Observations} collects measurements in {@code ObservationState}, with the help of
+ *       {@code PathChecker}, {@code SampledPaths}, {@code RoutingViews} and {@code MisbehaviourCosts}.
+ *       {@code SimulationResults}, {@code Recovery} and {@code GroupMeasures} compute the results from them.
+ *   <li>Results: {@code Replication} is the result of one simulation.
  * </ul>
  *
  * <h2>Threads</h2>
  *
- * <p>Each cell runs on one pool thread and may use spare threads for decisions and samples. Cells share
- * {@code Worlds}. Results are delivered on the thread that started the run.
+ * <p>Each simulation runs on one thread of a pool, and may use spare threads to compute choices of links and
+ * measurements. The simulations share one {@code Worlds}. Results are delivered on the thread that started the
+ * experiment.
  *
  * <h2>Invariants</h2>
  *
  * <ul>
- *   <li>Cells with the same point, n and seed use the same world, so comparisons are paired.
- *   <li>Results and their order do not depend on the number of threads.
+ *   <li>Simulations that differ only in policy, metric or number of links per peer use the same network, so comparisons
+ *       between them are paired.
+ *   <li>The results and their order do not depend on the number of threads.
  * </ul>
  */
 @NullMarked
