@@ -1,22 +1,24 @@
 /**
- * Measures how well a finished overlay serves applications (EGOIST technical report BUCS-TR-2007-013, section 6, and
- * CoNEXT 2008, section 5.1). Start at {@link egoist.sim.application.Application}.
+ * Measures how well the overlay at the end of a simulation would serve an application, such as a file transfer or a
+ * multi-player game. The experiments come from the EGOIST technical report BUCS-TR-2007-013 (section 6) and the CoNEXT
+ * 2008 paper (section 5.1). Start reading at {@link egoist.sim.application.Application}.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>Interface: {@code Application}, its input {@code Surroundings}, and {@code Applications}, the registry of
- *       names.
- *   <li>Measured on a sample of pairs ({@code Pairs}): {@code Multipath}, {@code DisjointPaths},
+ *   <li>Interface: an {@code Application} gets the overlay and the network as {@code Surroundings}.
+ *       {@code Applications} lists the applications that a scenario can name.
+ *   <li>Measured on a sample of the pairs of peers ({@code Pairs}): {@code Multipath}, {@code DisjointPaths} and
  *       {@code UpdateLatency}.
- *   <li>File broadcast: {@code Broadcast}, simulated by {@code Swarm}.
- *   <li>Message propagation: the subpackage {@code propagation}.
- *   <li>Graph measures: the subpackage {@code graph}, which also reads the {@code Routing} of its input.
+ *   <li>File broadcast: {@code Broadcast}, which {@code Swarm} simulates.
+ *   <li>The time that a message takes to reach all peers: the subpackage {@code propagation}.
+ *   <li>Graph metrics: the subpackage {@code graph}, which also reads how the peers choose their routes
+ *       ({@code Routing}).
  * </ul>
  *
- * <p>An application runs on the thread of its simulation. Its result depends only on its input, and its random numbers
- * are the same for all policies. Peers that are offline do not count, and peers that refuse to relay still send their
- * own data.
+ * <p>An application runs on the thread of its simulation. Its result depends only on its input, and it uses the same
+ * random numbers for all policies. Peers that are offline are left out. Peers that refuse to relay for others still
+ * send their own data.
  */
 @NullMarked
 package egoist.sim.application;

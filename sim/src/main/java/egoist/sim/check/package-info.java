@@ -1,7 +1,9 @@
 /**
- * Parses and checks the assertions that a scenario makes about its results. {@code AssertionParser} reads a line into
- * an {@link egoist.sim.check.Assertion}, which is immutable. An assertion fails if no result matches it or if a value
- * that it names is missing.
+ * Parses and checks the assertions that a scenario makes about its results, such as
+ * {@code cost.best-response < 0.8 * cost.k-random}. Start reading at {@link egoist.sim.check.Assertion}, an immutable
+ * object that {@code AssertionParser} creates from one line of the scenario's {@code assert} block.
+ *
+ * <p>An assertion also fails if it applies to no result, or if a value that it names is missing.
  */
 @NullMarked
 package egoist.sim.check;

@@ -1,12 +1,14 @@
 /**
- * Saves the state of a long simulation to a file and restores it. The saved classes need no serialization code.
+ * Saves the state of a long simulation to a file and restores it, so that an interrupted simulation can be resumed. The
+ * saved classes need no serialization code of their own.
  *
- * <p>{@link egoist.sim.checkpoint.GraphTypes} finds the classes of an object graph,
- * {@link egoist.sim.checkpoint.GraphCodec} converts the graph to and from bytes, and
+ * <p>Start reading at {@link egoist.sim.checkpoint.GraphCodec}, which converts a graph of Java objects to and from
+ * bytes. {@link egoist.sim.checkpoint.GraphTypes} finds the classes that the graph may contain, and
  * {@link egoist.sim.checkpoint.CheckpointFile} stores the bytes atomically with a checksum.
  *
- * <p>The classes are not thread-safe. The format depends on the fields of the saved classes, so a checkpoint is read
- * only if it is stored with the caller's key, a string that identifies the build and the simulation.
+ * <p>The format depends on the fields of the saved classes. The caller therefore supplies a key that identifies the
+ * build and the simulation, and a checkpoint is read only if it was written with the same key. The classes are not
+ * thread-safe.
  */
 @NullMarked
 package egoist.sim.checkpoint;

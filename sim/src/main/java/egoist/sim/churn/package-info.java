@@ -1,14 +1,15 @@
 /**
- * Generates the times at which peers join and depart.
+ * Generates churn: the times at which peers join and leave the overlay during a simulation. The times are drawn from
+ * probability distributions, or replayed from a measured trace. Start reading at {@link egoist.sim.churn.ChurnModel}.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>{@link egoist.sim.churn.ChurnModel} produces a list of {@link egoist.sim.churn.ChurnEvent}s, and
+ *   <li>A {@code ChurnModel} produces a list of {@link egoist.sim.churn.ChurnEvent}s, and
  *       {@link egoist.sim.churn.ChurnModels} lists the models that a scenario can name.
- *       {@link egoist.sim.churn.ChurnRate} measures the result.
- *   <li>{@code OnOffChurn} draws sessions and absences from distributions. {@code TraceChurn} replays a
- *       {@code SessionTrace}.
+ *       {@link egoist.sim.churn.ChurnRate} computes the rate of such a list.
+ *   <li>{@code OnOffChurn} draws each peer's periods online and offline from distributions. {@code TraceChurn} replays
+ *       the measured periods in a {@code SessionTrace}.
  *   <li>{@code TraceFile} reads a {@code SessionTrace} with one of the {@code *Format} classes, and {@code TimeColumn}
  *       parses its times.
  * </ul>
@@ -17,8 +18,8 @@
  *
  * <ul>
  *   <li>Events are sorted by time and then by peer. Each peer's joins and departures alternate.
- *   <li>Events depend only on the model's settings, the number of peers, the run's length and the seed, so all
- *       policies of a replication face the same churn.
+ *   <li>Events depend only on the model's settings, the number of peers, the length of the simulation and the random
+ *       seed. All policies that are compared with one seed therefore face the same churn.
  * </ul>
  *
  * <h2>Threads</h2>

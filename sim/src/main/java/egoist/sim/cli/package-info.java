@@ -1,24 +1,26 @@
 /**
- * The {@code egoist sim} command line, built with picocli. Start at {@link egoist.sim.cli.SimCli}.
+ * The command line {@code egoist sim}, built with picocli. Start reading at {@link egoist.sim.cli.SimCli}, which lists
+ * the subcommands, and then at {@code RunCommand}, which runs a scenario.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>Each {@code ...Command} is one subcommand. It parses options and prints; other packages do the work.
- *   <li>Each {@code ...Arguments} class, and {@code FormatArgument}, is a group of options that commands share.
+ *   <li>Each {@code ...Command} is one subcommand. It only parses options and prints output, and other packages do the
+ *       work.
+ *   <li>Each {@code ...Arguments} class, and {@code FormatArgument}, is a group of options that several commands share.
  *   <li>Output: {@code RunMessages} prints the messages of a run, and {@code Listing} formats tables.
- *   <li>{@code SparkLaunch} repeats a command on Apache Spark in a child process.
+ *   <li>{@code SparkLaunch} starts a child process that executes the same command on Apache Spark.
  * </ul>
  *
  * <h2>Threads</h2>
  *
- * <p>A command runs on the main thread. Cells run on the threads of an {@link egoist.sim.run.Engine}.
+ * <p>A command runs on the main thread. Its simulations run on the threads of an {@link egoist.sim.run.Engine}.
  *
  * <h2>Invariants</h2>
  *
  * <ul>
- *   <li>Results go to standard output; progress, notes and errors go to standard error.
- *   <li>A user error is a message with exit code 2. Only a bug prints a stack trace, with exit code 1.
+ *   <li>Results go to standard output. Progress, warnings and errors go to standard error.
+ *   <li>A user's mistake causes a message and exit code 2. Only a bug causes a stack trace, with exit code 1.
  * </ul>
  */
 @NullMarked

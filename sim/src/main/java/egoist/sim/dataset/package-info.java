@@ -1,7 +1,10 @@
 /**
- * Public data sets by name. {@link egoist.sim.dataset.DataSets} is the entry point: it looks a name up in the {@code Catalogue} and
- * keeps verified copies of the files in a cache, which {@code Downloader} fills. Egoist ships the catalogue and none of the data.
- * This is the only package of the simulator that opens network connections.
+ * Downloads and caches public data sets, so that a scenario can refer to one by its name. Egoist ships a catalogue of
+ * the data sets, but none of the data.
+ *
+ * <p>Start reading at {@link egoist.sim.dataset.DataSets}, which looks a name up in the {@code Catalogue} and keeps
+ * verified copies of the files in a cache. {@code Downloader} fills the cache. No other package of the simulator
+ * downloads data sets.
  */
 @NullMarked
 package egoist.sim.dataset;

@@ -1,11 +1,12 @@
 /**
- * Fault injection. A scenario lists faults, each of which affects some peers for a period of time.
+ * Injects faults into a simulation, such as packet loss, partitions and crashes. A scenario lists its faults, and each
+ * fault affects some peers for a period of time.
  *
- * <p>{@link egoist.sim.fault.Fault} is the interface, and {@link egoist.sim.fault.FaultModels} has the implementations
- * under their scenario names. {@link egoist.sim.fault.PeerSet} selects the affected peers, and
- * {@link egoist.sim.fault.Transit} is the message that a fault acts on.
+ * <p>Start reading at the interface {@link egoist.sim.fault.Fault}. {@link egoist.sim.fault.FaultModels} lists the
+ * implementations under the names that scenarios use. {@link egoist.sim.fault.PeerSet} selects the affected peers, and
+ * {@link egoist.sim.fault.Transit} is a message in flight, which a fault can drop, delay or duplicate.
  *
- * <p>Faults are immutable and can be shared between threads. Their randomness depends only on the seed and on the
+ * <p>Faults are immutable and can be shared between threads. Their random choices depend only on the seed and on the
  * message's sender, receiver and time.
  */
 @NullMarked

@@ -1,6 +1,7 @@
 /**
- * What a user's own measure is written against: a {@link egoist.sim.history.Measure} reads the
- * {@link egoist.sim.history.History} of one cell after that cell has run.
+ * The public API for computing your own measurements from a simulation. Implement {@link egoist.sim.history.Measure},
+ * which is the place to start reading. After each simulation, the simulator calls the implementation with a
+ * {@link egoist.sim.history.History}, which holds all joins, departures and changes of links in that simulation.
  */
 @NullMarked
 package egoist.sim.history;

@@ -1,25 +1,28 @@
 /**
- * Measures the quality of an overlay from its true link costs. Start at {@link egoist.sim.measure.OverlayCosts}.
+ * Measures the quality of an overlay from its true link costs, which may differ from the costs that the peers believe.
+ * Start reading at {@link egoist.sim.measure.OverlayCosts}, which computes the main result: the mean cost of each
+ * peer's best paths to all other peers.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>Costs: {@code OverlayCosts}, using {@code CompleteGraphPaths} for a full mesh and {@code RoutedPaths} for
- *       peers with wrong views. {@code CostTable} caches link costs.
- *   <li>Other measures: {@code OverlayShape}, {@code PathQuantiles}, {@code CoordinateError}. {@code Measured} is one
- *       named value.
- *   <li>Control traffic by formula: {@code PaperOverhead}, {@code MeshOverhead}.
+ *   <li>Path costs: {@code OverlayCosts} uses {@code CompleteGraphPaths} for a full mesh, and {@code RoutedPaths} for
+ *       peers that route by outdated or false information. {@code CostTable} caches link costs.
+ *   <li>Other measurements: {@code OverlayShape}, {@code PathQuantiles} and {@code CoordinateError}. {@code Measured}
+ *       holds one named result.
+ *   <li>Control traffic that is predicted by a formula instead of counted: {@code PaperOverhead} and
+ *       {@code MeshOverhead}.
  * </ul>
  *
  * <h2>Threads</h2>
  *
- * <p>Threads may share a {@code CostTable}. A {@code RoutedPaths} belongs to one thread.
+ * <p>Threads may share a {@code CostTable}. Only one thread may use a {@code RoutedPaths}.
  *
  * <h2>Invariants</h2>
  *
  * <ul>
- *   <li>Costs are in thousandths of the metric's unit.
- *   <li>Sums are taken in a fixed order, so they are the same on every machine.
+ *   <li>Costs are in thousandths of the metric's unit, such as microseconds for delays.
+ *   <li>Floating-point sums are taken in a fixed order, so they are the same on every machine.
  * </ul>
  */
 @NullMarked

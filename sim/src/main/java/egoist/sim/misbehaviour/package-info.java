@@ -1,10 +1,10 @@
 /**
- * Peers that announce false links or refuse to relay, and the audits that other peers apply. Game mode and protocol
- * mode share this model.
+ * Models peers that cheat by announcing false links or refusing to relay, and the checks with which other peers detect
+ * false announcements. All modes of the simulator share this model.
  *
- * <p>{@link egoist.sim.misbehaviour.Misbehaviour} holds the scenario's settings, and
- * {@link egoist.sim.misbehaviour.Claims} applies them to the peers of one replication. Neither changes after
- * construction, and all random choices follow from the seed.
+ * <p>Start reading at {@link egoist.sim.misbehaviour.Misbehaviour}, which holds the scenario's settings.
+ * {@link egoist.sim.misbehaviour.Claims} applies the settings to the peers of one simulation. Both classes are
+ * immutable, and all their random choices follow from the seed.
  */
 @NullMarked
 package egoist.sim.misbehaviour;

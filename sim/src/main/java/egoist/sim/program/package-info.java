@@ -1,15 +1,13 @@
 /**
- * Loads the programs (policies, metrics and models) that a scenario names. Start at
+ * Loads the user's own code that a scenario names, such as a policy, a metric or a network model. Start reading at
  * {@link egoist.sim.program.OwnPrograms}.
  *
- * <ul>
- *   <li>Loading and trust: {@code OwnPrograms}, {@code AllowedFolders}, {@code KeptProgram} (a run's record of a
- *       program) and {@code Unstarted} (a placeholder).
- *   <li>Examples for users: {@code PolicyTemplate}.
- * </ul>
+ * <p>A scenario may come from someone else, so its code runs only if the user has named the code on the command line,
+ * or has trusted its folder with {@code egoist sim allow} ({@code AllowedFolders}). If the code may not run, the
+ * placeholder {@code Unstarted} lets the rest of the scenario be validated.
  *
- * <p>A program runs only if the user named it on the command line or allowed it. The package
- * {@code egoist.program.internal} runs scripts.
+ * <p>{@code KeptProgram} records which code a run used, and {@code PolicyTemplate} provides examples for users to edit.
+ * The package {@code egoist.program.internal} runs scripts.
  */
 @NullMarked
 package egoist.sim.program;

@@ -1,6 +1,7 @@
 /**
- * Reproducible randomness. {@link egoist.sim.random.SeedStreams} derives named, independent random streams from the
- * scenario seed. It is immutable; each generator that it returns must be used by one thread only.
+ * Makes the random numbers of a simulation reproducible. Start reading at {@link egoist.sim.random.SeedStreams}, which
+ * derives a separate, independent random generator for each named purpose from the scenario's seed. {@code SeedStreams}
+ * is immutable, but each generator that it returns must be used by only one thread.
  */
 @NullMarked
 package egoist.sim.random;

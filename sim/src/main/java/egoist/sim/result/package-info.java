@@ -1,7 +1,9 @@
 /**
- * Declares the figures that every replication reports. {@link egoist.sim.result.ResultColumn} lists them, and each is
- * computed from {@link egoist.sim.result.RunSamples}. New figures go at the end of the list, so that the existing
- * columns of result files keep their positions.
+ * Declares the standard results that every simulation reports, such as the mean path cost. The code calls these numbers
+ * <em>figures</em>. Start reading at {@link egoist.sim.result.ResultColumn}, which lists them, and computes each from
+ * the simulation's time series ({@link egoist.sim.result.RunSamples}).
+ *
+ * <p>Add a new result at the end of that list, so that the existing columns of the result files keep their positions.
  */
 @NullMarked
 package egoist.sim.result;

@@ -1,31 +1,34 @@
 /**
- * Runs the cells of a sweep and writes a result folder. A <em>cell</em> is one policy, k, n, metric and seed at one
- * point of the sweep. Start at {@link egoist.sim.run.SweepRun}, or at {@link egoist.sim.run.PolicyComparison} to run a
- * scenario without files.
+ * Runs all simulations of a scenario, shows their progress, and writes the result folder. The code calls one simulation
+ * a <em>cell</em> ({@link egoist.sim.experiment.Cell}): one policy with one random seed and one combination of
+ * settings. Start reading at {@link egoist.sim.run.SweepRun}. To run a scenario from Java code without writing files,
+ * use {@link egoist.sim.run.PolicyComparison}.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>What to run: {@code RunSpec}, {@code Shard}, {@code SeedsUntil}, {@code ShippedScenarios}; {@code DryRun}
- *       estimates the cost, and {@code Shortcuts} offers faster choices.
- *   <li>Execution: {@code SweepRun}, {@code Engine}, {@code ThreadPoolEngine}, {@code Interruption}; {@code RunWatch}
- *       schedules checkpoints.
- *   <li>Output: {@code RunFolder}, {@code Manifest}, {@code ProgramCopies}, {@code CellNotes}, {@code MeasureNotes}.
+ *   <li>What to run: {@code RunSpec}, {@code Shard}, {@code SeedsUntil} and {@code ShippedScenarios}. {@code DryRun}
+ *       estimates the time and memory, and {@code Shortcuts} suggests settings that would shorten the run.
+ *   <li>Execution: {@code SweepRun} passes the simulations to an {@code Engine}, by default a {@code ThreadPoolEngine}.
+ *       {@code Interruption} handles Ctrl-C, and {@code RunWatch} schedules checkpoints.
+ *   <li>Output: {@code RunFolder}, {@code Manifest}, {@code ProgramCopies}, {@code CellNotes} and {@code MeasureNotes}.
  *   <li>Progress display: {@code Progress}, {@code StatusLine}, {@code ProvisionalValues}, {@code Underway},
- *       {@code TimeLeft}, {@code Speed}, {@code Stopwatch}.
+ *       {@code TimeLeft}, {@code Speed} and {@code Stopwatch}.
  *   <li>{@code PolicyTrial} tests a user's policy for {@code egoist sim check}.
  * </ul>
  *
  * <h2>Threads</h2>
  *
- * <p>The engine's threads run cells and report to the progress classes, which synchronize. Signal handlers only clear
- * the display and stop the engine. The thread of {@code AwakeClock} updates the display while no cell reports.
+ * <p>The engine's threads run the simulations and call the classes of the progress display, which are synchronized.
+ * Signal handlers only clear the display and stop the engine. The thread of {@code AwakeClock} updates the display
+ * while no simulation reports progress.
  *
  * <h2>Invariants</h2>
  *
  * <ul>
- *   <li>Results are written in cell order, whatever the engine and the number of threads.
- *   <li>Real time affects progress, checkpoints and the manifest, never a result.
+ *   <li>Results are written in the order in which the simulations are listed, whatever the engine and the number of
+ *       threads.
+ *   <li>Real time affects the progress display, the checkpoints and {@code manifest.json}, but never a result.
  * </ul>
  */
 @NullMarked

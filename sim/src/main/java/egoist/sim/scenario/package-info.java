@@ -1,30 +1,34 @@
 /**
- * Reads and validates scenario files, which describe an experiment. Start at
- * {@link egoist.sim.scenario.ScenarioReader}, which turns a YAML file and {@code --set} overrides into a
+ * Reads and validates scenarios, which are the YAML files that describe an experiment. Start reading at
+ * {@link egoist.sim.scenario.ScenarioReader}, which turns a file and the overrides from {@code --set} into a
  * {@link egoist.sim.scenario.Scenario}.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>Results of reading: {@code Scenario}, {@code Sweep}.
- *   <li>Description of the keys: {@code ScenarioFormat}, {@code ScenarioRegistries}; {@code ScenarioSchema} generates
- *       documents from them.
- *   <li>Errors: {@code ScenarioChecks} with {@code FaultChecks}, {@code FloodChecks}, {@code NetworkChecks} and
- *       {@code SweepChecks}, then {@code WorldChecks}; {@code ScenarioCodes} explains them.
- *   <li>Notes on valid but surprising settings: {@code Unused} with {@code UnusedRules}, {@code Repeats},
- *       {@code OtherWorlds} with {@code PeerNotes}, {@code Engines}.
- *   <li>Inputs that depend on data files: {@code MeasuredPeers}, {@code TodaysRivals}, {@code NumberRows}.
+ *   <li>Results of reading: {@code Scenario}, and {@code Sweep}, which holds one scenario for each combination of the
+ *       varied settings.
+ *   <li>Description of the keys: {@code ScenarioFormat} and {@code ScenarioRegistries}. {@code ScenarioSchema}
+ *       generates the JSON Schema and the reference of the keys from them.
+ *   <li>Errors: {@code ScenarioChecks} and the other {@code ...Checks} classes find invalid combinations of settings.
+ *       {@code WorldChecks} then checks the data files against the generated networks. {@code ScenarioCodes} explains
+ *       the error codes.
+ *   <li>Warnings about valid but surprising settings: {@code Unused} with {@code UnusedRules}, {@code Repeats},
+ *       {@code OtherWorlds} with {@code PeerNotes}, and {@code Engines}.
+ *   <li>Settings that depend on data files: {@code MeasuredPeers}, {@code TodaysRivals} and {@code NumberRows}.
  * </ul>
  *
  * <h2>Threads</h2>
  *
- * <p>One thread reads a scenario. The threads that run its cells then share it.
+ * <p>One thread reads a scenario. The threads that run its simulations then share it.
  *
  * <h2>Invariants</h2>
  *
  * <ul>
- *   <li>Every key is described once, in {@code ScenarioFormat} or in a registry.
- *   <li>A key either affects the results or has a rule in {@code UnusedRules}.
+ *   <li>Every key is described once, in {@code ScenarioFormat} or in the registry of the policy or model that it
+ *       belongs to.
+ *   <li>A key that a user sets either affects the results, or {@code UnusedRules} has a rule that warns that it has no
+ *       effect.
  * </ul>
  */
 @NullMarked

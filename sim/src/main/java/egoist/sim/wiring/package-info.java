@@ -1,7 +1,8 @@
 /**
- * Reads overlays from a file, for comparison with those that policies build. The only class is
- * {@link egoist.sim.wiring.FixedWirings}, the policy {@code wirings}. The other policies that only the simulator has
- * are in the subpackage {@code internal}.
+ * Reads the links of an overlay from a file, so that an overlay that was built by other means can be compared with
+ * those that the policies build. Start reading at the only public class, {@link egoist.sim.wiring.FixedWirings}, which
+ * implements the policy {@code wirings}. The other policies that exist only in the simulator are in the subpackage
+ * {@code internal}.
  */
 @NullMarked
 package egoist.sim.wiring;

@@ -1,17 +1,19 @@
 /**
- * Runs sweeps on Apache Spark. Start at {@link egoist.sim.spark.SparkEngine}.
+ * Runs the simulations of a large parameter sweep on an Apache Spark cluster instead of on local threads. Start reading
+ * at {@link egoist.sim.spark.SparkEngine}.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>On the driver: {@code SparkMain}, {@code SparkEngine} (forms batches of cells) and {@code ClusterRun} (submits
- *       them).
- *   <li>Sent to executors: {@code SweepOrder} (the scenario), {@code CarriedProgram} (a user's program) and
- *       {@code CellTask} (runs a batch).
+ *   <li>On the Spark driver: {@code SparkMain} is the entry point, {@code SparkEngine} groups the simulations into
+ *       batches, and {@code ClusterRun} submits the batches.
+ *   <li>Sent to the executors: {@code SweepOrder} holds the scenario, {@code CarriedProgram} holds a user's program,
+ *       and {@code CellTask} runs a batch.
  * </ul>
  *
- * <p>One driver thread waits for each Spark job, and only the driver writes results. The results equal those of the
- * local thread pool byte for byte: an executor refuses a cell whose cache key differs from the driver's.
+ * <p>One thread of the driver waits for each Spark job, and only the driver writes results. The results equal those of
+ * local threads byte for byte. To ensure that, an executor refuses a simulation if its own hash of the inputs and the
+ * code differs from the driver's.
  */
 @NullMarked
 package egoist.sim.spark;

@@ -1,19 +1,23 @@
 /**
- * Measures the final overlay as a graph. {@link egoist.sim.application.graph.GraphMeasures} reports its structure, and
- * {@link egoist.sim.application.graph.Eclipse} how much of it a group of peers controls.
+ * Computes graph metrics of the overlay at the end of a simulation. Start reading at
+ * {@link egoist.sim.application.graph.GraphMeasures}, which reports the overlay's structure.
+ * {@link egoist.sim.application.graph.Eclipse} reports how much of the overlay one group of peers controls, as in an
+ * eclipse attack.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>The graph: {@code Undirected}, which ignores the direction of links.
- *   <li>{@code Algorithms}: {@code ExactAlgorithms} runs JGraphT on small overlays, and {@code SampledAlgorithms} takes
- *       linear time on large ones. {@code Sampling} chooses between them.
- *   <li>What JGraphT lacks: {@code PathCounts} (the paths from one source), {@code Betweenness} (from a sample of
- *       sources) and {@code AlgebraicConnectivity}.
- *   <li>Statistics: {@code Histogram}.
+ *   <li>{@code Undirected} is the overlay as a graph that ignores the direction of links.
+ *   <li>{@code Algorithms} has two implementations: {@code ExactAlgorithms} runs JGraphT on small overlays, and
+ *       {@code SampledAlgorithms} takes linear time on large ones. {@code Sampling} chooses between them.
+ *   <li>Algorithms that JGraphT lacks: {@code PathCounts} counts the paths from one peer, {@code Betweenness} works
+ *       from a sample of the peers, and {@code AlgebraicConnectivity} computes the second smallest eigenvalue of the
+ *       Laplacian.
+ *   <li>{@code Histogram} counts numbers of links or hops.
  * </ul>
  *
- * <p>Peers keep their ids. Peers that are offline have no links and do not count. The classes are not thread-safe.
+ * <p>The vertices of the graphs are the peers' ids. Peers that are offline have no links, and are left out of all
+ * results. The classes are not thread-safe.
  */
 @NullMarked
 package egoist.sim.application.graph;

@@ -1,17 +1,21 @@
 /**
- * Measures how long a message takes to reach the peers when each forwards it, to all neighbours or by a rule. Start at {@link
- * egoist.sim.application.propagation.Propagation}.
+ * Measures how long a broadcast message takes to reach the peers of an overlay. Each peer forwards the message either
+ * to all its neighbours, or to those that a forwarding rule selects, as in gossip protocols. Start reading at
+ * {@link egoist.sim.application.propagation.Propagation}.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>Model: {@code Relaying}, {@code Uplinks}, {@code SendingOrder}.
- *   <li>Simulation: {@code SpreadEngine} takes the links from a {@code Carriage} and the decisions from a {@code
- *       Forwarder}, and returns a {@code Spread}. {@code FirstArrivals} and {@code EveryCopy} are released entry points.
- *   <li>Pieces: a {@code PiecedMessage} keeps what peers have in a {@code PieceStore}, what they send in {@code
- *       PieceQueues} and what they ask for in {@code PieceRequests}. {@code RankModel} counts network coding.
- *   <li>Load: for the block {@code messages} with {@code repair: false}, a {@code LoadEngine} runs many messages, each a
- *       {@code Flight}, through the same {@code PieceQueues}.
+ *   <li>Settings of the model: {@code Relaying} says how peers forward, {@code Uplinks} gives their upload bandwidths,
+ *       and {@code SendingOrder} says which neighbour is served first.
+ *   <li>Simulating one message: {@code SpreadEngine} takes the links from a {@code Carriage} and the forwarding
+ *       decisions from a {@code Forwarder}, and returns the result as a {@code Spread}. {@code FirstArrivals} and
+ *       {@code EveryCopy} are public entry points from earlier releases.
+ *   <li>Messages that are split into pieces: a {@code PiecedMessage} keeps the pieces that peers have in a
+ *       {@code PieceStore}, those that they are sending in {@code PieceQueues}, and those that they have asked for in
+ *       {@code PieceRequests}. {@code RankModel} models network coding.
+ *   <li>Many messages at once, for a scenario with {@code messages.repair: false}: a {@code LoadEngine} sends all
+ *       messages, each a {@code Flight}, through the same {@code PieceQueues}.
  * </ul>
  *
  * <p>Times are in integer microseconds.

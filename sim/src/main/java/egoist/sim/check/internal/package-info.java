@@ -1,4 +1,8 @@
-/** What assertions need to know from the analysis of results. Not part of the API. */
+/**
+ * Connects the assertions that a scenario makes about its results to the statistical analysis of those results. The
+ * only type is {@link egoist.sim.check.internal.Doubts}, through which an assertion learns that a mean may look better
+ * than it really is. It is not part of the public API.
+ */
 @NullMarked
 package egoist.sim.check.internal;
 

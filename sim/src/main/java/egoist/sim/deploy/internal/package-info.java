@@ -1,4 +1,10 @@
-/** Relates a study to real nodes: where they would differ from it, and how to deploy its winner. Not part of the API. */
+/**
+ * Relates the results of simulations to real nodes, for a user who wants to deploy the policy that did best. Start
+ * reading at {@link egoist.sim.deploy.internal.NodeDifferences}, which finds where a real node would behave differently
+ * from a simulated peer. {@link egoist.sim.deploy.internal.NodeMeasurements} gets the delays and links of a running
+ * overlay, and {@link egoist.sim.deploy.internal.DeployFacts} collects what is needed to advise on a deployment. These
+ * classes are not part of the public API.
+ */
 @NullMarked
 package egoist.sim.deploy.internal;
 

@@ -1,4 +1,8 @@
-/** What the measures need to know about faults. */
+/**
+ * Describes injected faults for the code that measures how an overlay recovers from them. The only type is
+ * {@link egoist.sim.fault.internal.Harm}, which says in what way a fault can break paths. It is not part of the public
+ * API.
+ */
 @NullMarked
 package egoist.sim.fault.internal;
 

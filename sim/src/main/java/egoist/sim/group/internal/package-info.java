@@ -1,8 +1,11 @@
 /**
- * Groups of peers that differ in policy or abilities. {@link egoist.sim.group.internal.Groups} is what a scenario
- * declares, {@link egoist.sim.group.internal.Membership} assigns the peers of one network to the groups, and
- * {@link egoist.sim.group.internal.MixedPolicy} lets each peer decide by the policy of its group. These types may
- * change in any version.
+ * Lets a scenario divide its peers into groups with different settings, for example to run two neighbour selection
+ * policies in one overlay, or to add attackers. These classes are not part of the public API, and may change in any
+ * version.
+ *
+ * <p>Start reading at {@link egoist.sim.group.internal.Groups}, which holds the groups that a scenario declares.
+ * {@link egoist.sim.group.internal.Membership} assigns each peer to a group, and
+ * {@link egoist.sim.group.internal.MixedPolicy} lets each peer choose its links by the policy of its group.
  */
 @NullMarked
 package egoist.sim.group.internal;

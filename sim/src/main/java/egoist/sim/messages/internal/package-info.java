@@ -1,6 +1,11 @@
 /**
- * The scenario block {@code messages:}: when peers publish, and how their deliveries are measured. Nothing here depends
- * on the simulator's engine, so all modes publish the same messages and report the same measures.
+ * Describes the application messages that peers publish during a simulation, and measures their delivery. Start reading
+ * at {@link egoist.sim.messages.internal.MessageLoad}, which holds the scenario's {@code messages} block.
+ * {@link egoist.sim.messages.internal.MessageSchedule} derives who publishes when, and
+ * {@link egoist.sim.messages.internal.DeliveryLog} measures the deliveries.
+ *
+ * <p>Nothing here depends on the discrete-event simulator, so all modes publish the same messages and report the same
+ * measurements.
  */
 @NullMarked
 package egoist.sim.messages.internal;

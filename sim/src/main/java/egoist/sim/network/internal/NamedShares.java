@@ -6,7 +6,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Divides each stake or count of a file equally among the peers or nodes that match its entry. */
+/**
+ * Distributes the weights from a user's file over the simulated peers, when one entry of the file can match several
+ * peers. For example, the file gives the weight 60 to a country, and three peers are in that country. Each of the three
+ * peers then gets 20, and a peer that matches no entry gets 0.
+ *
+ * <p>The weights ({@link StakeFile}) may be the stakes of blockchain validators. They may also be counts of peers per
+ * place, which this class distributes over the hosts of a measured network in the same way.
+ */
 public final class NamedShares {
     private final StakeFile read;
     private final int[] entries;

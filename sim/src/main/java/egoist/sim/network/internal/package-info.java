@@ -1,4 +1,15 @@
-/** Implementation types that other packages of the simulator need. They may change in any version. */
+/**
+ * Parts of the network model that other packages of the simulator need. They are not part of the public API, and may
+ * change in any version. There are three main subjects, each with a class at which to start reading:
+ *
+ * <ul>
+ *   <li>{@link egoist.sim.network.internal.SendingModel} computes when packets arrive that are sent over TCP
+ *       connections with limited bandwidth.
+ *   <li>{@link egoist.sim.network.internal.PeerResolver} finds the peers that a name or number in a scenario or data
+ *       file refers to.
+ *   <li>{@link egoist.sim.network.internal.PeerWeights} gives each peer a weight, such as its stake in a blockchain.
+ * </ul>
+ */
 @NullMarked
 package egoist.sim.network.internal;
 

@@ -1,6 +1,10 @@
 /**
- * Describes each built-in policy once. Checks, estimates, notes and charts read a policy's {@code PolicyProfile} instead
- * of testing its name. {@code EgoistProfiles} and {@code RivalProfiles} hold the profiles.
+ * Holds facts about each built-in neighbour selection policy that are not part of its behaviour, such as which
+ * information the policy uses. The code that validates scenarios, estimates run times, writes warnings and draws charts
+ * reads these facts, instead of testing for a policy's name.
+ *
+ * <p>Start reading at {@link egoist.sim.policy.internal.PolicyProfile}. {@code EgoistProfiles} has the profiles of
+ * Egoist's own policies, and {@code RivalProfiles} has those of policies from other systems.
  */
 @NullMarked
 package egoist.sim.policy.internal;

@@ -1,8 +1,11 @@
 /**
- * Records a running overlay through the HTTP API of one member, for {@code egoist sim record}.
+ * Implements {@code egoist sim record}, which observes a real overlay through the HTTP API of one of its nodes, so that
+ * the overlay can be compared with a simulation.
  *
- * <p>A {@code Recorder} polls the {@code MemberApi} and fills a {@code Recording}. {@code RecordingFiles} turns that into
- * delays, sessions and a scenario, and has the simulator's own code measure the recorded links.
+ * <p>Start reading at {@link egoist.sim.recording.internal.Recorder}, which polls the node ({@code MemberApi}) and
+ * fills a {@code Recording}. {@code RecordingFiles} then writes the measured delays, the periods during which each node
+ * was online, and a scenario that simulates the overlay. It also measures the recorded links with the simulator's own
+ * code.
  */
 @NullMarked
 package egoist.sim.recording.internal;

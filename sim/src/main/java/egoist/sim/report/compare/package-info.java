@@ -1,6 +1,8 @@
 /**
- * Tests whether two runs, or the policies of one run, differ significantly. {@link egoist.sim.report.compare.Comparison} and
- * {@code Standing} are values and adapters of the analysis in the subpackage, and {@code ComparisonTable} formats the former.
+ * Tests whether the results of two runs, or of the policies within one run, differ significantly. Start reading at
+ * {@link egoist.sim.report.compare.Comparison}, which compares two runs, and which {@code ComparisonTable} formats.
+ * {@code Standing} says how a policy compares with the best one. These classes are thin wrappers around the analysis in
+ * the subpackage {@code internal}.
  */
 @NullMarked
 package egoist.sim.report.compare;

@@ -1,19 +1,19 @@
 /**
- * Computes the data of a run's charts, which both the HTML report and the image files draw. Start at
- * {@link egoist.sim.report.figure.Figures}.
+ * Computes the data for the charts of a run. The HTML report and the image files both draw these data, so they always
+ * show the same values. Start reading at {@link egoist.sim.report.figure.Figures}.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>Chart data: {@code Figure} (curves or bars), {@code SweepMap} (heat map), {@code Topology} with {@code World}
- *       and {@code Land} (map of links).
- *   <li>Builders, called by {@code Figures}: {@code CostFigures} (with {@code Dimension} and {@code Subject}),
- *       {@code TimeFigures}, {@code PathFigures}, {@code OverheadFigures}, {@code PropagationFigures}.
- *   <li>Appearance: {@code PolicyStyle}, {@code Marker}, {@code Ruler}, {@code BandOverlap}, {@code Span}.
+ *   <li>Data of a chart: {@code Figure} for curves or bars, {@code SweepMap} for a heat map, and {@code Topology} with
+ *       {@code World} and {@code Land} for a map of the links.
+ *   <li>Builders, which {@code Figures} calls: {@code CostFigures} (with {@code Dimension} and {@code Subject}),
+ *       {@code TimeFigures}, {@code PathFigures}, {@code OverheadFigures} and {@code PropagationFigures}.
+ *   <li>Appearance: {@code PolicyStyle}, {@code Marker}, {@code Ruler}, {@code BandOverlap} and {@code Span}.
  * </ul>
  *
- * <p>The classes only read a results folder and share no mutable state. Decisions on which both renderers must agree,
- * such as the y range and the colours, belong here.
+ * <p>The classes only read a result folder, and share no mutable state. Any decision on which the report and the image
+ * files must agree, such as the range of the y axis or the colours, belongs in this package.
  */
 @NullMarked
 package egoist.sim.report.figure;

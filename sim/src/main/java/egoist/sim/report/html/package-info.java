@@ -1,10 +1,10 @@
 /**
- * Writes {@code report.html}, a self-contained interactive page about a run. Start at
+ * Writes {@code report.html}, a self-contained interactive page with the results of a run. Start reading at
  * {@link egoist.sim.report.html.HtmlReport}, which assembles the page from the scripts and styles in this package's
- * resources. {@code ReportData} builds the page's JSON, with {@code TopologyData} for links and {@code Origins} for
- * provenance.
+ * resources. {@code ReportData} builds the JSON data of the page. It uses {@code TopologyData} for the overlay's links,
+ * and {@code Origins} for the input files and the command that reproduces the run.
  *
- * <p>The page makes no network requests, users' text in it is escaped, and equal results give identical bytes.
+ * <p>The page makes no network requests, and text from users is escaped in it. Equal results give byte-identical pages.
  */
 @NullMarked
 package egoist.sim.report.html;

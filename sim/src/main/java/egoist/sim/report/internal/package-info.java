@@ -1,6 +1,9 @@
 /**
- * Explanations that the commands print with results: for example, {@code PolicyNotes} points out
- * unequal terms between a scenario's policies. Not part of the API.
+ * The warnings and additional tables that the commands print with their results. Start reading at
+ * {@link egoist.sim.report.internal.PolicyNotes}, which warns if a scenario compares policies under unequal conditions.
+ * The other {@code ...Notes} classes write further warnings, and {@link egoist.sim.report.internal.GroupTable} and
+ * {@link egoist.sim.report.internal.ModeTables} format the results by group of peers and by mode. These classes are not
+ * part of the public API.
  */
 @NullMarked
 package egoist.sim.report.internal;

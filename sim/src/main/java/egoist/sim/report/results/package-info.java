@@ -1,16 +1,17 @@
 /**
- * Reads a run's result files, for reports, comparisons and traces. Start at
- * {@link egoist.sim.report.results.ResultFolder}.
+ * Reads the result files of a finished run, so that reports, comparisons and traces can be produced without simulating
+ * again. Start reading at {@link egoist.sim.report.results.ResultFolder}.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>Reading: {@code ResultFolder}, {@code CsvTable}, {@code MeasuredFigure}, {@code InvalidResultsException}.
- *   <li>Values: {@code ResultRows}, {@code Treatment}, {@code Link}.
+ *   <li>Reading: {@code ResultFolder}, {@code CsvTable}, {@code MeasuredFigure} and {@code InvalidResultsException}.
+ *   <li>Values: {@code ResultRows} has a record type for the rows of each file. A {@code Treatment} is a policy with
+ *       one combination of settings, and a {@code Link} is one link of a peer.
  * </ul>
  *
- * <p>The readers keep no state and never write. They accept the files of every released version: a column that was
- * added later reads as NaN or as empty.
+ * <p>The readers keep no state and never write. They accept the files of every released version. A column that an older
+ * file lacks is read as NaN or as empty text.
  */
 @NullMarked
 package egoist.sim.report.results;

@@ -1,7 +1,8 @@
 /**
- * Explains how one peer changed its links, for {@code egoist sim trace}. {@link egoist.sim.report.trace.PeerStory}
- * replays {@code rewirings.csv} and writes the text; {@code OwnPaths} recomputes the peer's paths. Nothing is
- * simulated again.
+ * Implements {@code egoist sim trace}, which explains how one peer changed its links during a finished simulation.
+ * Start reading at {@link egoist.sim.report.trace.PeerStory}, which replays the result file {@code rewirings.csv} and
+ * writes the explanation. {@code OwnPaths} recomputes the peer's paths from the recorded links. Nothing is simulated
+ * again.
  */
 @NullMarked
 package egoist.sim.report.trace;

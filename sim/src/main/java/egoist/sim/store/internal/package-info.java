@@ -1,4 +1,8 @@
-/** Runs the user's measures on the history of a stored cell, and keeps their results beside it. */
+/**
+ * Runs the user's own measurement programs on the event log of a stored simulation, and stores their results next to
+ * that simulation's results. The only class is {@link egoist.sim.store.internal.CellMeasures}. It is not part of the
+ * public API.
+ */
 @NullMarked
 package egoist.sim.store.internal;
 

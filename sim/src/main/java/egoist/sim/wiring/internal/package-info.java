@@ -1,9 +1,12 @@
 /**
- * Baselines whose peers share a structure that the seed determines: keys, cycles or clusters. Real nodes cannot agree
- * on such a structure, so only the simulator has these policies. Start at {@link egoist.sim.wiring.internal.Baselines}.
+ * Baseline policies that build structured overlays, such as Chord, Kademlia and random regular graphs. All peers follow
+ * one structure that is drawn from the random seed: a set of keys, cycles or clusters. Real nodes have no way to agree
+ * on that structure, so these policies exist only in the simulator. Start reading at
+ * {@link egoist.sim.wiring.internal.Baselines}.
  *
- * <p>A structure covers all peer ids, whether present or not, and never changes. A decision skips the peers that it
- * cannot link to, so churn changes only the links that it affects, and a decision takes about k log n steps.
+ * <p>A structure covers all peer ids, whether online or not, and never changes. When a peer chooses its links, it skips
+ * the peers to which it cannot link. A join or a departure therefore changes only the links that it directly affects.
+ * Choosing k links among n peers takes about k log n steps.
  */
 @NullMarked
 package egoist.sim.wiring.internal;

@@ -1,20 +1,29 @@
 /**
- * The one analysis of results. Not part of the API. Start at {@code Answer}.
+ * The statistical analysis behind every ranking that the simulator prints: which policy or setting is best, by how
+ * much, and whether the difference is significant. The code calls the requested comparison a <em>question</em>, and the
+ * resulting ranking an <em>answer</em>. These classes are not part of the public API. Start reading at
+ * {@link egoist.sim.report.compare.internal.Answer}.
  *
  * <ol>
- *   <li>{@code Candidates} selects from an {@code ObservationTable} a {@code Candidate} for each compared value, which
- *       {@code OutcomeValues} reads together with what it leaves out.
- *   <li>{@code Judge} gives the verdict on a pair. {@code Ranking} applies it along a {@code ComparedAxis}, {@code Changes}
- *       against a reference, and {@code Assertions} to assertions.
- *   <li>{@code Lead} finds each leader's {@code Margin}s and {@code Doubt}s, which {@code Answer} holds with the ranking.
- *   <li>{@code AnswerNotes} merges the notes of {@code ShownLimits} and {@code ValueNotes}, and selects those that matter.
- *   <li>{@code AnswerText}, {@code AnswerSummary}, {@code AnswerTable}, {@code TradeOff} and {@code ReachCurves} only present an answer.
- *   <li>{@code Advice} is the rule for the verdict on a real overlay. {@code AdviceRows} reads its rows, and {@code AdviceText} presents it.
- *       {@code AdviceReasons} explains the rows that are not recommended, and {@code NoVerdict} a missing verdict.
+ *   <li>{@code Candidates} selects the alternatives to compare, such as the policies, from an {@code ObservationTable}.
+ *       For each {@code Candidate}, {@code OutcomeValues} reads the compared result, and what that result omits, such
+ *       as undelivered messages.
+ *   <li>{@code Judge} decides whether one candidate is better than another. {@code Ranking} uses that test to rank the
+ *       values of one setting ({@code ComparedAxis}), {@code Changes} to compare with a reference, and
+ *       {@code Assertions} to check a scenario's assertions.
+ *   <li>{@code Lead} finds the best candidate's {@code Margin} over each other candidate, and any reason to
+ *       {@code Doubt} that it is the best. {@code Answer} holds these with the ranking.
+ *   <li>{@code AnswerNotes} merges the caveats from {@code ShownLimits} and {@code ValueNotes}, and selects those that
+ *       matter.
+ *   <li>{@code AnswerText}, {@code AnswerSummary}, {@code AnswerTable}, {@code TradeOff} and {@code ReachCurves} only
+ *       present the ranking.
+ *   <li>{@code Advice} decides whether a real overlay should switch to another policy. {@code AdviceRows} reads its
+ *       input, and {@code AdviceText} presents the recommendation. {@code AdviceReasons} explains why other policies
+ *       are not recommended, and {@code NoVerdict} explains why there is no recommendation.
  * </ol>
  *
- * <p>Seeds are paired only if {@code RunWorlds} shows that they ran on the same networks; otherwise {@code Welch} compares the
- * means.
+ * <p>Results are paired by seed only if {@code RunWorlds} shows that they come from the same simulated networks.
+ * Otherwise {@code Welch} compares the means with an unpaired t-test.
  */
 @NullMarked
 package egoist.sim.report.compare.internal;

@@ -1,9 +1,11 @@
 /**
- * Spreads the cells of a run over several hosts. Not part of the API.
+ * Distributes the peers of a simulation in mode {@code live} over several machines. The first machine coordinates: it
+ * starts each simulation on all machines and collects their reports. These classes are not part of the public API.
+ * Start reading at {@link egoist.sim.live.hosts.internal.Meeting}, which connects the machines.
  *
- * <p>In the {@code Meeting}, each {@code FurtherHost} opens a {@code Connection} to the {@code FirstHost}. All run a
- * {@code Probe} on their {@code ListedAddresses}. The first host then starts each cell and collects its reports; {@code Frame} lists
- * the steps. Peers never use these connections.
+ * <p>Each other machine ({@code FurtherHost}) opens a TCP {@code Connection} to the coordinator ({@code FirstHost}),
+ * and {@code Frame} lists the messages that they exchange. Before the first simulation, all machines test their UDP
+ * ports ({@code Probe}, {@code ListedAddresses}). The peers themselves never use the TCP connections.
  */
 @NullMarked
 package egoist.sim.live.hosts.internal;

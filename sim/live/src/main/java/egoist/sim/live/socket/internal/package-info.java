@@ -1,13 +1,19 @@
 /**
- * Runs the peers of a live cell with partial views, each on its own blocking UDP socket. Peers share nothing but the scenario
- * and their datagrams, so a cell may span several hosts. Not part of the API. Start at {@code SocketCell}.
+ * Runs a simulation in mode {@code live} when each peer knows only a sample of the others
+ * ({@code protocol.view: partial}). Each peer then runs on its own blocking UDP socket, instead of in a complete node.
+ * Peers share nothing but the scenario and their datagrams, so a simulation may span several machines. These classes
+ * are not part of the public API. Start reading at {@link egoist.sim.live.socket.internal.SocketCell}.
  *
  * <ul>
- *   <li>{@code HostCell} runs the peers of one host, and follows the schedule of joins, departures and publications.
- *   <li>The thread of a {@code PeerSocket} verifies each datagram. An {@code EventLoop} holds it for the scenario's delay.
- *   <li>On that loop, a {@code Station} passes it to its {@code SocketPeer} or {@code SocketSpreader}.
- *   <li>Peers report to the {@code HostLog}, which yields a {@code HostReport} several times a second.
- *   <li>The {@code Collector} of the first host merges all reports into samples, a history and measures.
+ *   <li>{@code HostCell} runs the peers of one machine. It makes them join, leave and publish at the times that the
+ *       scenario prescribes.
+ *   <li>The thread of a {@code PeerSocket} authenticates each datagram that arrives. An {@code EventLoop} then holds
+ *       the datagram back for the scenario's network delay.
+ *   <li>After that delay, a {@code Station} passes a protocol message to its {@code SocketPeer}, and a published
+ *       message to its {@code SocketSpreader}.
+ *   <li>Peers report their events to the {@code HostLog}, which produces a {@code HostReport} several times a second.
+ *   <li>On the coordinating machine, the {@code Collector} merges the reports of all machines into the measurements and
+ *       the event log.
  * </ul>
  */
 @NullMarked

@@ -1,9 +1,11 @@
 /**
- * The bytes that live peers with partial views exchange. All hosts of a run have one build, so the format has no version
- * and is outside the promise of compatibility. Not part of the API.
+ * The format of the UDP datagrams that peers exchange in mode {@code live} when each peer knows only a sample of the
+ * others. Start reading at {@link egoist.sim.live.wire.internal.DatagramSeal}, which writes and authenticates a
+ * {@code Datagram}. {@code ReplayWindow} rejects repeated datagrams, and {@code BodyCodec} encodes the message inside.
+ * No class here does I/O.
  *
- * <p>{@code DatagramSeal} authenticates a {@code Datagram}, and {@code ReplayWindow} accepts it once. {@code BodyCodec}
- * encodes what it carries. Nothing here does I/O.
+ * <p>All machines of a run use the same build of Egoist, so the format has no version number and may change in any
+ * release. These classes are not part of the public API.
  */
 @NullMarked
 package egoist.sim.live.wire.internal;
