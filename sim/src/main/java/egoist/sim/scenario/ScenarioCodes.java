@@ -255,7 +255,7 @@ public final class ScenarioCodes {
             These settings of the latency or bandwidth model override what the reader detects: format, from, to, value, where, sheet,
             transpose, mirror, paths, unit, kind, missing, names and statistic. 'egoist sim data --help' has examples.
 
-            'egoist sim data FILE --holds links' shows how a file of links is read. The policy 'wirings' has the formats table, json,
+            'egoist sim data FILE --holds links' shows how a file of links is read. Such a file has one of the formats table, json,
             markdown, graphml, gml and adjacency, which has a node and its neighbours in each line.\
             """).toString();
     }
