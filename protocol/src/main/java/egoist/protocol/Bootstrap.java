@@ -14,9 +14,13 @@ import java.util.BitSet;
 import java.util.random.RandomGenerator;
 
 /**
- * The <em>roster</em>: a bootstrap server that gives joining peers a list of members. Like a peer, it is a state
- * machine with its own {@link Environment}, but it never calls {@code solve}. Members repeat their join request to
- * stay on the list. A member is removed at once if it leaves, and after two to four minutes if it goes silent.
+ * The bootstrap server, which a new peer asks for a list of the overlay's current members. Like a {@link Peer}, the
+ * server is a state machine that sends messages and sets timers through an {@link Environment}. Unlike a peer, it has
+ * no links and never chooses any.
+ *
+ * <p>A member stays on the list by repeating its join request periodically. The server removes a member at once when
+ * the member reports that it is leaving, and after two to four minutes when its requests stop. Some other classes call
+ * this server the <em>roster</em>.
  */
 // Implements the deprecated Machine interface, because code written for released versions uses this class as a
 // Machine.

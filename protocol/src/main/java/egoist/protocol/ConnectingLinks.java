@@ -12,7 +12,16 @@ import egoist.protocol.policy.internal.RingSetting;
 import egoist.protocol.policy.internal.SeeksAllPaths;
 import java.util.Arrays;
 
-/** Adds to a policy's choice the links that keep the overlay connected: the link of the ring, and {@link RescueLinks}. */
+/**
+ * Keeps the overlay connected when the links that the peers choose for themselves would leave some peer unreachable.
+ * Two kinds of extra link do this, and this class decides which kinds one peer uses:
+ *
+ * <ul>
+ *   <li>A ring link leads to the next peer in a circular order of all peers, so the ring links together connect
+ *       everyone. This class adds the ring link to the peer's chosen links, using {@link RingDonation}.
+ *   <li>A rescue link leads directly to one unreachable peer. {@link RescueLinks} computes these links.
+ * </ul>
+ */
 final class ConnectingLinks {
     private final int self;
     private final PeerContext context;

@@ -1,6 +1,10 @@
 package egoist.protocol;
 
-/** A peer's event counters; see {@link PeerStatus.Counts} for their meaning. */
+/**
+ * Counts the events at one peer since its start, such as pings sent, announcements forwarded and links lost. The peer's
+ * components increment the fields directly. Status reports read an immutable copy, {@link PeerStatus.Counts}, which
+ * documents each counter.
+ */
 final class Counters {
     long originated;
     long forwarded;

@@ -1,10 +1,12 @@
 package egoist.protocol;
 
 /**
- * Throttles rewiring decisions between epochs, like the shortest-path throttle of OSPF routers. Three decisions are
- * allowed without a pause. After that, the pause doubles with each decision, up to five seconds. Ten seconds without
- * such a decision reset the count. Without this limit, a partner that keeps accepting and closing a link could keep
- * this peer deciding continuously.
+ * Limits how often a peer chooses new links in reaction to events, such as a lost link, in addition to its periodic
+ * choice. Without a limit, a neighbour that keeps accepting and closing a link could keep the peer computing
+ * continuously. OSPF routers throttle their shortest-path computations in the same way.
+ *
+ * <p>The first three choices run without a pause. After that, the pause doubles with each choice, up to five seconds.
+ * After ten seconds in which no event has triggered a choice, the count starts again from zero.
  */
 final class DecisionThrottle {
     private static final int AT_ONCE = 3;

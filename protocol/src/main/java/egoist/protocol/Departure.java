@@ -4,9 +4,12 @@ import egoist.protocol.message.Leave;
 import egoist.protocol.message.Leaving;
 
 /**
- * Runs this peer's graceful departure. The peer first <em>drains</em>: it announces that it will leave, and keeps
- * forwarding traffic for a configured time while others find new paths. Then it announces its departure and closes its
- * links. A restarting peer also drains, but announces no departure and so remains a member.
+ * Shuts a peer down gracefully, so that traffic which it relays for other peers is not lost. The peer first announces
+ * that it will leave, and keeps forwarding traffic for the configured {@code drain} time while the other peers find new
+ * paths. Then it announces that it has left, and closes its links.
+ *
+ * <p>A peer that is only restarting drains its traffic in the same way. It does not announce that it has left, so the
+ * other peers keep it in their lists of members.
  */
 final class Departure {
     private final PeerConfig.Joining config;

@@ -10,13 +10,16 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Judges by the announced links whether the members that this peer cannot ping are alive. The neighbours of a failed
- * member drop its links within seconds. So a member is alive while {@link LinkPaths} lead to it, and a distant member that
- * loses its path or all its links is checked at once.
+ * Detects the failure of peers that this peer cannot ping, for example because both are behind NAT. {@link Membership}
+ * calls those peers <em>distant</em>. The neighbours of a failed peer stop announcing their links to it within seconds.
+ * A distant peer therefore counts as alive while {@linkplain LinkPaths a path of announced links} leads to it. If it
+ * loses that path or all its own links, it is checked at once.
  *
- * <p>Pings may find a crash before the neighbours do, and the policy should not wait for them. A silent member is
- * therefore declared dead even if links lead to it, unless it or its predecessor on the path is distant. It is then
- * <em>disputed</em>: users still see it alive. If its links last, it returns as a distant member.
+ * <p>For other peers, pings may reveal a crash before the announcements do, and the choice of links should not wait. A
+ * peer that stops answering pings is therefore declared dead even if a path still leads to it, unless that peer or the
+ * previous peer on the path is distant. While the path remains, the death is <em>disputed</em>: this peer chooses its
+ * links without the dead peer, but status reports still list it as alive. If the path persists, the dead peer is marked
+ * as alive and distant.
  */
 final class DistantWatch {
     /** Each inspection reads the whole overlay, so it is not repeated at every timer tick. */

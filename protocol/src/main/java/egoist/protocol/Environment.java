@@ -1,23 +1,29 @@
 package egoist.protocol;
 
+import egoist.protocol.message.Chirp;
 import egoist.protocol.message.Message;
 import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.policy.WiringProblem;
 
 /**
- * The services that a <em>driver</em> (the simulator or a node) provides to a peer. No method may block, throw or call
- * back into the peer. Results arrive later through the inputs of {@link Peer}, which one thread at a time calls.
+ * The interface through which a {@link Peer} reaches the outside world: it reads the clock, sends messages, sets
+ * timers, and asks for its neighbour selection policy to be run. The program that runs the peer, called its
+ * <em>driver</em>, implements this interface. The simulator is one driver, and a real node is the other.
  *
- * <p>A driver must also follow these rules:
+ * <p>No method may block, throw an exception or call back into the peer. The driver delivers results later by calling
+ * the methods of {@link Peer}, from one thread at a time. A driver must also follow these rules:
  *
  * <ul>
- *   <li>It never delivers a timer or a wiring that an earlier incarnation of the peer requested.
- *   <li>It fills in its estimate of the available bandwidth when it delivers a {@link egoist.protocol.message.Chirp}.
- *   <li>It may drop duplicate announcements, because the peer only counts them.
+ *   <li>After a peer restarts, the driver never delivers a timer or a policy's result that the peer requested before
+ *       the restart.
+ *   <li>When the driver delivers a bandwidth probe (a {@link Chirp}), it fills in its estimate of the available
+ *       bandwidth.
+ *   <li>The driver may drop duplicates of link-state announcements, because the peer only counts them.
  * </ul>
  *
- * <p>{@link #foresee}, {@link #regular}, {@link #irregular} and {@link #floodTargetsChanged} serve only the
- * simulator's fast path. Other drivers keep their defaults.
+ * <p>Only the simulator overrides {@link #foresee}, {@link #regular}, {@link #irregular} and
+ * {@link #floodTargetsChanged}. It uses them to save time, by computing the effect of routine messages instead of
+ * delivering them.
  */
 public interface Environment {
     /**

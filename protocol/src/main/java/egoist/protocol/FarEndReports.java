@@ -11,10 +11,13 @@ import egoist.protocol.overlay.LinkStateDatabase;
 import java.util.Arrays;
 
 /**
- * Maintains this peer's <em>objections</em> to the links that other peers claim to have to it. As the far end of such
- * a link, it objects if it never accepted the link, has dropped it, or measures a much higher cost than announced.
- * Only objections are announced, because listing all in-links would make the announcements of popular peers dominate
- * the traffic.
+ * Checks the links that other peers claim to have to this peer, so that false claims do not attract traffic. This peer
+ * <em>objects</em> to an announced link if it never accepted the link, has closed it, or measures a much higher cost
+ * than announced. The objections travel in this peer's own link-state announcements, and {@link LinkCheck} applies them
+ * at every peer.
+ *
+ * <p>Correct incoming links are not confirmed, because a popular peer has so many that listing them would dominate the
+ * traffic.
  */
 final class FarEndReports {
     /**

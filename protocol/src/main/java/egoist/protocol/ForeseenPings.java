@@ -3,9 +3,12 @@ package egoist.protocol;
 import java.util.Arrays;
 
 /**
- * One round of a peer's pings, marking those whose round-trip times the driver predicted ("foresaw"). A predicted ping
- * is not sent. Its round-trip time enters the link cost once the pong would have arrived. Only the simulator's fast
- * path predicts pings.
+ * Lets the simulator save time by computing the round-trip times of pings instead of simulating the ping and reply
+ * messages. An instance covers the pings that one peer is about to send in one timer tick. The simulator marks each
+ * ping whose result it can predict (<em>foresee</em>), and the peer does not send those pings.
+ *
+ * <p>A predicted round-trip time updates the link's cost only at the time when the reply would have arrived. Real nodes
+ * predict nothing and send every ping.
  */
 public final class ForeseenPings {
     private int first;

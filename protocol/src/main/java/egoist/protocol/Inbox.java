@@ -27,7 +27,11 @@ import egoist.protocol.message.SyncRequest;
 import egoist.protocol.policy.internal.Mail;
 import java.util.Arrays;
 
-/** Passes each kind of message to the part of the peer that handles it. */
+/**
+ * Dispatches each message that a {@link Peer} receives to the component that handles that type of message. For example,
+ * a join request goes to {@link Joining}, and a reply to a ping goes to {@link LinkProber}. This class answers simple
+ * requests, such as pings, itself. Despite its name, it queues nothing.
+ */
 final class Inbox implements MessageHandler {
     private final Environment environment;
     private final Membership membership;

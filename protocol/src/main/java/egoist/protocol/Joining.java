@@ -9,8 +9,11 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * Joins the overlay through the roster (the bootstrap server) or any member, and retries indefinitely while this peer
- * has no links. Also answers other peers' join requests.
+ * Makes a new peer a member of the overlay. The peer asks the {@linkplain Bootstrap bootstrap server} or any existing
+ * member for the list of members, waits briefly to measure them, and then opens its first links. As long as the peer
+ * has no links, it repeats the request with exponential backoff and never gives up.
+ *
+ * <p>This class also answers the join requests that other new peers send to this peer.
  */
 final class Joining {
     private static final long MIN_TICK_MICROS = 10_000;

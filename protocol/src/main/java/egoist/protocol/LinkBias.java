@@ -3,7 +3,9 @@ package egoist.protocol;
 import egoist.protocol.metric.PathAlgebra;
 
 /**
- * An operator's preference for or against links to one peer. It affects the choice of links, not the announced costs.
+ * An operator's setting that makes a node prefer, avoid or never use a link to one particular peer. The setting changes
+ * the link cost that the node's own neighbour selection policy sees, for example by adding 20 ms. The node still
+ * announces the measured cost to the other peers.
  *
  * @param excluded whether this peer never links to that peer or routes through it
  * @param addedCost amount added to the link's cost, in the metric's unit; may be negative

@@ -10,12 +10,14 @@ import java.util.BitSet;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Derives the <em>effective</em> cost of each announced link from the reports of both its ends. A link is ignored if
- * its far end denies it, and costs at least what the far end measured. A peer therefore cannot invent links or
- * understate costs, and all peers drop a link that works in only one direction as soon as one end drops it.
+ * Corrects the links and costs that peers announce, before this peer computes paths over them. The peer at the
+ * receiving end of a link can {@linkplain FarEndReports object to the announcement}. A link is ignored if that peer
+ * denies it, and costs at least what that peer measured. A peer therefore cannot invent links or understate costs, and
+ * a link that works in only one direction disappears as soon as either end closes it.
  *
- * <p>Far ends can lie too, so {@link LinkDisputes} decides which end to believe. With {@code two-way: false}, every
- * announcement is trusted, as in the papers. With an audit, the far end may also report a lower cost.
+ * <p>The objecting peer can also lie, so {@link LinkDisputes} decides which end to believe. With the setting
+ * {@code two-way: false} and no {@code audit}, every announcement is trusted, as in the EGOIST papers. With
+ * {@code audit: far-end}, an objection may also lower a cost.
  */
 final class LinkCheck {
     private final boolean appliesObjections;

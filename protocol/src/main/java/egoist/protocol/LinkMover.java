@@ -10,7 +10,11 @@ import egoist.protocol.overlay.OverlayEvent.Cause;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Memory;
 
-/** Changes this peer's links to the chosen ones. New links are opened before old ones are closed, so the peer never has fewer than before. */
+/**
+ * Opens and closes links after the neighbour selection policy has chosen a new set of neighbours for this peer. New
+ * links are opened first, and old links are closed only when every new link has opened or failed, so that the peer is
+ * not short of links during the change. {@link Partners} exchanges the messages for each single link.
+ */
 final class LinkMover {
     /** Number of epochs after which this peer closes a link that it kept only because the neighbour was about to leave. */
     private static final int EPOCHS_KEPT = 2;

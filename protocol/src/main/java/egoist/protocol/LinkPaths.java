@@ -6,9 +6,12 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * The members to which current links lead, found by a breadth-first search. The search follows each announced link from
- * its owner to its far end, never back. So it reaches a member only through another member's announcement, and the one
- * that a failed member has left behind has no effect once its neighbours have dropped their links.
+ * Finds the peers that are reachable from this peer over the links in its link-state database, by breadth-first search.
+ * {@link DistantWatch} uses the result as evidence that a peer is alive although it does not answer pings.
+ *
+ * <p>The search follows a link only from the peer that announced it to the link's other end. A peer is therefore
+ * reached only if another peer announces a link to it. The last announcement of a crashed peer cannot make that peer
+ * look reachable once its neighbours have closed their links to it.
  */
 final class LinkPaths {
     private static final int UNREACHED = -1;

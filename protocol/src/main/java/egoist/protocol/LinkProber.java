@@ -13,12 +13,13 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures this peer's link to each member. It pings every member once per period, spread over the period, smooths the
- * samples, and reports unresponsive members to {@link Membership}.
+ * Measures the cost, such as the delay, of a direct link from this peer to every other peer, so that the policy can
+ * compare possible neighbours. It pings each peer once per period, keeps a moving average of the results, and reports
+ * peers that do not reply to {@link Membership}, the failure detector.
  *
- * <p>Each tick pings one slice of the id space, so no send times need to be stored. A few ticks later, the same slice
- * is checked for timeouts using one "unanswered" bit per id. <em>Extra</em> pings, for new members and retries, are
- * sent outside this schedule and tracked in a short queue of their own.
+ * <p>The pings are spread over the period: each timer tick pings one range of peer ids, as {@link PingSchedule}
+ * specifies. A few ticks later, the same range is checked for missing replies. This needs one bit per peer and no
+ * stored send times. Pings to new peers and retries are sent outside this schedule, and are tracked in a short queue.
  */
 final class LinkProber {
     /** Each period, 1/{@code SILENT_SHARE} of the dead and of the distant members are pinged in case they answer. */

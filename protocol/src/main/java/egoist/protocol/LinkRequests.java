@@ -9,7 +9,12 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** Lets the policy's {@link InLinkRule}, if it has one, decide about the links that other peers request. */
+/**
+ * Decides whether this peer accepts a link that another peer asks to open to it. If the neighbour selection policy has
+ * an {@link InLinkRule}, that rule may refuse the request, or close other incoming links to make room. A request that
+ * the rule does not refuse goes to {@link Partners}, which accepts it unless the peer already has its maximum number of
+ * incoming links.
+ */
 final class LinkRequests {
     private final int self;
     private final PeerContext context;

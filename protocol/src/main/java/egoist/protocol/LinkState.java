@@ -13,7 +13,9 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * The link-state protocol: floods announcements, synchronizes databases with partners, and forgets origins that stopped
+ * Runs the link-state protocol, through which every peer learns the links of all other peers. Each peer lists its links
+ * and their costs in an {@link Announcement}. This class stores new announcements and floods them to the neighbours,
+ * synchronizes the database with neighbours to recover lost announcements, and removes peers that have stopped
  * announcing (EGOIST, CoNEXT 2008, section 3.1).
  */
 final class LinkState {

@@ -9,8 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This peer's links in both directions, and the partners that it floods to. A <em>partner</em> is a peer at the other
- * end of an out-link or in-link. There are few, so they are searched linearly.
+ * The table of one peer's current links, both those that it opened and those that other peers opened to it. The table
+ * has one entry for each neighbour, which the code calls a <em>partner</em>. It also lists the neighbours to which
+ * link-state announcements are flooded. A peer has few neighbours, so lookups are linear searches.
  */
 final class Links {
     /** The state of this peer's own link to a partner. */

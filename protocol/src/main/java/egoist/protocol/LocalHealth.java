@@ -1,12 +1,13 @@
 package egoist.protocol;
 
 /**
- * Detects that this peer itself is slow, so that it does not blame others for it (after Dadgar, Phillips and Currey,
- * Lifeguard, DSN-W 2018). It raises a timeout multiplier, the <em>patience</em>, while the peer's timers fire late,
- * while most replies arrive late, or after partners reached members that it suspected.
+ * Lengthens a peer's timeouts while the peer itself is overloaded, so that it does not wrongly declare healthy peers
+ * dead (after Dadgar, Phillips and Currey, Lifeguard, DSN-W 2018). Timeouts are multiplied by a factor, called
+ * <em>patience</em> in the code. The factor rises when the peer's own timers fire late, when most replies to its pings
+ * arrive late, or when its neighbours can reach peers that it could not.
  *
- * <p>Late replies count only if most of the recent responders were late, each counted once. A few members therefore
- * cannot raise this peer's timeouts by deliberately replying late.
+ * <p>Late replies raise the factor only if most of the peers that replied recently were late, and each peer counts
+ * once. A few malicious peers therefore cannot lengthen the timeouts by replying late on purpose.
  */
 final class LocalHealth {
     /** Number of members that are remembered as having replied to a ping most recently. */

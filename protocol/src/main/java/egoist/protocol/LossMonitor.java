@@ -7,9 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures packet loss on this peer's out-links with frequent pings, and adds the expected retransmission delay to a
- * lossy link's cost. A link is lossy if at least two of its last eight pings were lost. A lossy link is monitored even
- * after it is closed, and keeps a penalty until its recent pings are answered again.
+ * Measures packet loss on a peer's outgoing links, so that the peer can replace links that lose packets. It pings each
+ * link frequently. If at least two of the last eight pings were lost, it adds the expected retransmission delay to the
+ * link's cost.
+ *
+ * <p>After the peer closes a lossy link, the pings to that former neighbour continue. The added delay stays until those
+ * pings are answered again, so the peer does not reopen the link at once.
  */
 final class LossMonitor {
     private static final int WINDOW = 8;

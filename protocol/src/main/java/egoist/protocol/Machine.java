@@ -1,7 +1,8 @@
 package egoist.protocol;
 
 /**
- * The former name of {@link StateMachine}.
+ * The former name of {@link StateMachine}, the interface through which the simulator or a node runs a peer. It remains
+ * so that programs written for earlier releases still compile and run.
  *
  * @deprecated use {@link StateMachine}
  */

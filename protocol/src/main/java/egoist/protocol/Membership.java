@@ -14,14 +14,15 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The peers known to this one, and its failure detector. A member is <em>suspected</em> after two lost pings, and
- * <em>dead</em> if partners cannot reach it either. This verdict is local and never sent to others. Any direct ping,
- * pong or keep-alive from the member revokes it.
+ * A peer's list of the other members of the overlay, and its failure detector. A member that misses two pings in a row
+ * is <em>suspected</em>, and the peer asks some neighbours to ping that member. If the neighbours get no reply either,
+ * the member is <em>dead</em>. The peer never sends this conclusion to others.
  *
- * <p>A member is <em>distant</em> if partners have reached it twice while it stayed silent towards this peer, as when
- * both are behind NAT. It is alive, but this peer cannot link to it and pings it as rarely as a dead one. Any direct
- * ping, pong or keep-alive ends this state too. A member beyond the partners' reach is distant while links lead to it;
- * see {@link DistantWatch}.
+ * <p>A member is <em>distant</em> if neighbours have reached it twice while it did not answer this peer, for example
+ * because both are behind NAT. A distant member is alive, but this peer cannot link to it and pings it only rarely.
+ * {@link DistantWatch} handles members that the neighbours cannot ping either.
+ *
+ * <p>Any direct ping, reply or keep-alive from a member ends all three states.
  */
 final class Membership {
     /** The requests of others that a peer holds are bounded by the greater of these two. */

@@ -10,13 +10,14 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which peer links to an <em>orphan</em>, a member without in-links. Orphans are usually peers that just
- * joined, or dead peers that some still consider alive. No path leads to an orphan, so under the papers' cost function
- * every deciding peer would link to it first. That spends many links where at most one is needed.
+ * Prevents all peers from opening a link to the same unreachable peer at once. An <em>orphan</em> is a peer without
+ * incoming links, usually because it has just joined or has crashed unnoticed. The cost function of the EGOIST papers
+ * gives unreachable peers top priority, so every peer would link to the orphan, although one link is enough.
  *
- * <p>Instead, at first only the peers linked with an orphan count it as a target. One of its out-neighbours, the same
- * in every peer's view, is <em>responsible</em> and decides immediately. Other peers count the orphan only after
- * seeing it orphaned in two consecutive epochs. With {@code orphans: all}, every peer uses the papers' cost.
+ * <p>Instead, at first only the orphan's own neighbours count it as a destination. All peers agree on one of those
+ * neighbours, which chooses its links again immediately. The other peers count the orphan only after seeing it without
+ * incoming links in two consecutive periods of link selection. The setting {@code orphans: all} restores the papers'
+ * behaviour.
  */
 final class Orphans {
     private final int self;

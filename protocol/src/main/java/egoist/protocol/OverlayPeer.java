@@ -4,7 +4,9 @@ import egoist.protocol.annotation.Internal;
 import egoist.protocol.overlay.Wiring;
 
 /**
- * What a driver may read from any peer, whether it knows all members or only a sample of them.
+ * Gives the simulator or node read access to a running peer's links, and shows whether the peer is leaving. Every kind
+ * of peer implements this interface, including {@link Peer}, which knows all other peers, and {@code PartialPeer},
+ * which knows only a sample of them. Code that only observes the overlay therefore works with any kind.
  *
  * @hidden
  */

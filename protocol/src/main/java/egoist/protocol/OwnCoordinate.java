@@ -9,8 +9,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This peer's network coordinate, if its configuration uses one. The peer learns it from its usual pings and the announced
- * coordinates of their targets, and announces it with its links. So all peers can predict the delay between any two.
+ * Maintains this peer's Vivaldi network coordinate, if the configuration turns coordinates on. A coordinate is a
+ * position in a virtual space in which distance predicts delay. The peer adjusts its coordinate after each ping, using
+ * the measured delay and the other peer's coordinate. Every peer includes its coordinate in its link-state
+ * announcements, so any peer can estimate the delay between any two peers without measuring it.
  */
 final class OwnCoordinate {
     /** Coordinates start at a random position within this distance of the origin, along each axis. */

@@ -2,6 +2,7 @@ package egoist.protocol;
 
 import egoist.protocol.overlay.LinkStateDatabase;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
@@ -19,7 +20,12 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/** Takes snapshots of this peer's links, for a policy that reads more of them than the link state has. */
+/**
+ * Adds a peer's local knowledge to the {@linkplain WiringProblem input of its neighbour selection policy}. Some
+ * policies need information that the link-state database does not have, such as which neighbours opened a link to this
+ * peer, how old each link is, or the current time. This class collects that information for the policies that
+ * {@linkplain Reads declare a need for it}.
+ */
 final class OwnFacts {
 
     private final int self;

@@ -9,8 +9,10 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * Announces this peer's own links: either periodically as in the paper, or on change with a slow refresh.
- * Announcements on change are rate-limited by a token bucket that gains one token per interval.
+ * Creates the link-state announcements in which this peer lists its own links and their costs for all other peers. By
+ * default, the peer announces when its links change, and repeats an unchanged announcement at long intervals. A token
+ * bucket limits the rate, with one new token per {@code announce-interval}. With the setting
+ * {@code announce: periodic}, the peer announces at a fixed interval instead, as in the EGOIST paper.
  */
 final class OwnLinks {
     /**

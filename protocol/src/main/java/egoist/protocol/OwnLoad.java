@@ -3,7 +3,11 @@ package egoist.protocol;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.metric.Smoothing;
 
-/** The load of this peer's machine, smoothed over a minute. */
+/**
+ * Tracks the processor load of the machine on which this peer runs, as a moving average over about one minute. The peer
+ * reports this load in its replies to pings. With the setting {@code metric: load}, the load is also the cost of each
+ * of the peer's outgoing links, so that paths avoid busy machines.
+ */
 final class OwnLoad {
     private static final long CONSTANT_MICROS = 60_000_000;
     private static final double THOUSAND = 1000.0;

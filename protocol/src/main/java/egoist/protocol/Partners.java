@@ -11,14 +11,19 @@ import egoist.protocol.message.Nack;
 import egoist.protocol.overlay.LinkStateDatabase;
 import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.OverlayEvent.Cause;
+import egoist.protocol.policy.RingDonation;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.DeclaredPolicy;
 import egoist.protocol.policy.internal.InLinkLimit;
 import java.util.random.RandomGenerator;
 
 /**
- * Opens and closes links with the consent of both ends, and monitors open links with keep-alives, which are more
- * frequent on donated links (EGOIST, CoNEXT 2008, section 3.3).
+ * Runs the handshakes that open and close a link between this peer and a neighbour, which the code calls a
+ * <em>partner</em>. A link opens only if the other peer accepts the request. Both ends then send keep-alives to detect
+ * when the link fails.
+ *
+ * <p>Keep-alives are more frequent on <em>donated</em> links, which a peer opens to
+ * {@linkplain RingDonation keep the overlay connected} and not for its own benefit (EGOIST, CoNEXT 2008, section 3.3).
  */
 final class Partners {
     private static final int MAX_ASKED = 2;

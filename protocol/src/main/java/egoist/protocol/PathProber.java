@@ -14,8 +14,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tests end to end, one at a time, the paths that this peer would send traffic over. This catches links whose two ends
- * agree on a false cost. Links that prove worse than announced are recorded in this peer's own {@link SuspectLinks}.
+ * Detects links that are slower than their announced cost, even if the peers at both ends agree on the false cost. At
+ * regular intervals, this peer picks a destination and sends a probe along its shortest path to that destination. It
+ * tests one path at a time. {@link PathTrial} evaluates the replies, and {@link SuspectLinks} records the links that
+ * were too slow or lost the probe.
  */
 final class PathProber {
     /** Maximum number of other peers' probes forwarded per second. */

@@ -5,11 +5,13 @@ import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 
 /**
- * One end-to-end test of a path: when each peer on it replied, and what that implies for the links between them.
+ * One test of a multi-hop path by {@link PathProber}, which finds links that are slower than announced. A probe travels
+ * along the path, and each peer on the path replies directly to the sender. The sender knows each reply's delay from
+ * its pings, so it can compute when the probe reached each peer, and therefore how long each link took.
  *
- * <p>Each reply returns directly, with a delay known from pings, so it reveals when the probe arrived. A peer cannot
- * reply before it has the probe, so it cannot make the path to an honest peer look shorter. By replying late it only
- * makes the link to itself look longer. The first link is not evaluated, because this peer measures it directly.
+ * <p>A dishonest peer cannot reply before it has the probe, so it cannot make the path to an honest peer look faster.
+ * By replying late, it only makes the link to itself look slower. The path's first link is not evaluated, because the
+ * sender measures that link directly.
  */
 final class PathTrial {
     /** The verdict of an end-to-end path test on one link of the path. */

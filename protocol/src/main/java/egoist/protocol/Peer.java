@@ -25,14 +25,17 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One peer of the overlay, as a single-threaded state machine. Its inputs are {@link #start}, {@link #receive},
- * {@link #expire}, {@link #adopt} and {@link #leave}. Its outputs are its calls to the {@link Environment}. The same
- * inputs give the same outputs, because time and randomness are injected.
+ * One participant in the overlay network: it joins, measures the other peers, chooses its neighbours and detects
+ * failures. It is a single-threaded state machine without I/O, so the simulator and real nodes run the same code. They
+ * call {@link #start}, {@link #receive}, {@link #expire}, {@link #adopt} and {@link #leave}, and the peer responds by
+ * calling its {@link Environment}. The clock and the random generator are injected, so the same inputs always give the
+ * same outputs.
  *
- * <p>Components do the work: {@link Joining} finds members, {@link Membership} detects failures, {@link LinkProber}
- * measures links, {@link LinkState} floods announcements, {@link Rewirer} chooses links, {@link Partners} opens and
- * closes them, and {@link PathProber} tests paths. Each component calls only those below it, and reports events
- * upwards through {@link PeerNews}. The event handlers in this class define how the protocol reacts.
+ * <p>The work is divided among components. {@link Joining} finds the other peers, {@link Membership} detects failures,
+ * {@link LinkProber} measures links, {@link LinkState} floods link-state announcements, {@link Rewirer} chooses links,
+ * {@link Partners} opens and closes links, and {@link PathProber} tests paths. The components form layers: each calls
+ * only lower layers, and reports events to this class through {@link PeerNews}. The event handlers in this class define
+ * how the protocol reacts.
  */
 @SuppressWarnings("deprecation") // released callers use this class as a Machine
 public final class Peer extends PeerNews implements Machine, OverlayPeer {

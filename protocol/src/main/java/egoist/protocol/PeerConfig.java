@@ -12,15 +12,18 @@ import java.util.Map;
 import org.immutables.value.Value;
 
 /**
- * A peer's configuration. {@link #parameters()} describes the {@code protocol:} block, which is the same in a scenario
- * and in a node's file. The defaults are the constants of the original client, where it had one; their names appear in
- * parentheses.
+ * All settings of one {@link Peer}: how many links it may have, the policy that chooses them, the metric that measures
+ * them, and the protocol's timers and limits. Users write the timers and limits in the {@code protocol:} section of a
+ * simulation scenario or of a node's configuration file. {@link #parameters()} lists the keys of that section.
+ *
+ * <p>Where the original EGOIST client had a constant for a setting, that constant is the default. The comment of each
+ * such setting gives the constant's name in parentheses.
  *
  * @param degree k, the number of links a peer may have
- * @param policy chooses these links; drivers answer {@link Environment#solve} with {@code policy().choose(problem)}
+ * @param policy chooses these links; the simulator or node runs it when the peer calls {@link Environment#solve}
  * @param metric defines the cost of a link
- * @param preference the weight of each target
- * @param ring the order of peers for policies that build rings
+ * @param preference how much the path to each destination counts in the peer's cost
+ * @param ring the circular order of the peers, for policies that link peers in a ring
  * @param bias the operator's preferences for or against individual peers
  */
 @Value.Builder

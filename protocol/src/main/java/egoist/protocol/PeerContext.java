@@ -6,7 +6,11 @@ import egoist.protocol.policy.internal.JournalRule;
 import egoist.protocol.policy.internal.Talk;
 import java.util.random.RandomGenerator;
 
-/** The dependencies that all components of a peer share. The policy and the degree can change, so a component must not keep them. */
+/**
+ * Bundles what all components of one {@link Peer} need: the peer's id, its configuration, its {@link Environment}, its
+ * random generator and its event counters. The neighbour selection policy and the number of links can be changed while
+ * the peer runs. A component must therefore read those two values from this object each time, and must not store them.
+ */
 final class PeerContext {
     private final int id;
     private final Environment environment;

@@ -5,8 +5,10 @@ import egoist.protocol.message.Announcement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events that a peer's components report to {@link Peer}, which handles them. This is a class because the methods
- * of an interface would have to be public in {@code Peer}.
+ * The callbacks through which the components of a peer report events, such as a failed member or a lost link.
+ * {@link Peer} implements the callbacks and decides how to react, so a component need not know which other components
+ * an event affects. This type is an abstract class because the methods of an interface would have to be public in
+ * {@code Peer}.
  */
 abstract sealed class PeerNews permits Peer {
     /** A peer should be pinged soon: it is new, or it is dead and may have returned. */

@@ -13,14 +13,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A peer's configuration in the textual form used by files and journals: registry names and their parameters. All
- * targets have the same weight.
+ * A peer's settings as names and strings, as a configuration file has them: for example, the policy
+ * {@code best-response}, the metric {@code delay} and five links. Use a recipe to configure a peer from Java, or to
+ * store its settings in a log for a later replay. {@link #config} validates the recipe and converts it to a
+ * {@link PeerConfig}, in which all destinations are equally important.
  *
- * @param degree k
+ * @param degree k, the number of directed links that the peer may have
  * @param policy a name registered in {@link WiringPolicies}
  * @param policyParameters the policy's parameters
  * @param metric a name registered in {@link Metrics}
- * @param protocol the keys of the {@code protocol:} block that differ from their defaults
+ * @param protocol the keys of the configuration's {@code protocol:} section that differ from their defaults
  * @param own a custom policy to use instead of a registered one, or null
  */
 public record PeerRecipe(

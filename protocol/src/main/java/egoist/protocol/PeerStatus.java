@@ -3,18 +3,19 @@ package egoist.protocol;
 import egoist.protocol.overlay.Wiring;
 
 /**
- * A snapshot of a peer's state, for observers, the command line and the live map. The arrays are copies that the
+ * A snapshot of one peer's state, for monitoring: its links, the members that it considers alive, and its event
+ * counters. The command line and the live map of the overlay display these values. The arrays are copies, which the
  * caller may modify.
  *
  * @param id the peer's id
  * @param phase its lifecycle phase
- * @param wiring its open out-links, with donated ones marked
- * @param chosen the wiring it chose last; some of those links may not be open yet
+ * @param wiring its open outgoing links; those that exist only to keep the overlay connected are marked as donated
+ * @param chosen the links that it chose last; some of them may not be open yet
  * @param linkCosts the smoothed cost of each link in {@code wiring}, in the same order; -1 where unknown
  * @param inLinks the peers that link to it, ascending
  * @param members the members it considers alive, including itself, ascending
  * @param measured number of those members with a measured link cost
- * @param announced number of origins in its link-state database
+ * @param announced number of peers that have an entry in its link-state database
  * @param digest digest of its link-state database; equal on peers with equal databases
  * @param loadThousandths its smoothed load
  * @param patience multiplier for its timeouts; above 1 only while the peer itself is slow

@@ -5,9 +5,10 @@ import egoist.protocol.overlay.IdSet;
 import java.util.Arrays;
 
 /**
- * Estimates the noise of pings from the differences between single samples and the smoothed costs of their links. On a
- * busy machine, replies can be delayed by more than the differences between links. Cost differences below a few times
- * the noise are therefore ignored.
+ * Estimates how much a peer's ping measurements fluctuate, so that the peer does not change its links because of
+ * jitter. On a busy machine, scheduling can delay a reply by more than the real difference between two links. The
+ * estimate is the median difference between recent samples and the moving averages of their links. With the setting
+ * {@code ignore-noise}, the peer ignores cost differences below three times that median.
  */
 final class PingNoise {
     private static final int PINGS = 32;

@@ -3,8 +3,9 @@ package egoist.protocol;
 import java.util.random.RandomGenerator;
 
 /**
- * The schedule of regular pings. At each timer tick, the peer pings the members in one range (slice) of ids. The time
- * at which a member was pinged follows from its id, so no send times need to be stored.
+ * Determines when a peer pings each other peer, so that its periodic pings are spread evenly over the period. The peer
+ * ids are divided into ranges, and at each timer tick {@link LinkProber} pings the peers in one range. The time at
+ * which a peer was pinged follows from its id, so no send times need to be stored.
  */
 final class PingSchedule {
     private static final long MAX_TICK_MICROS = 1_000_000;

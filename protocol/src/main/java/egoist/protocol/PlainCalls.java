@@ -7,7 +7,14 @@ import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Decision;
 import egoist.protocol.policy.internal.Mail;
 
-/** The calls of a policy that does not talk. It may decide at any time, and the peer may apply only a part of its answer. */
+/**
+ * Handles the results of an ordinary neighbour selection policy, that is, one that exchanges no messages of its own
+ * with other peers. {@link TalkingCalls} handles the policies that do.
+ *
+ * <p>An ordinary policy may be run at any time, and the peer need not apply its whole result. The peer keeps its links
+ * if the improvement is {@linkplain SmallGains within the measurement noise}. While a neighbour is leaving, the peer
+ * {@linkplain Replacement replaces only the link to that neighbour}.
+ */
 final class PlainCalls implements PolicyCalls {
     private final PeerContext context;
     private final Environment environment;

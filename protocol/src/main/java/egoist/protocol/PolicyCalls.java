@@ -7,7 +7,13 @@ import egoist.protocol.policy.internal.Decision;
 import egoist.protocol.policy.internal.Mail;
 import org.jspecify.annotations.Nullable;
 
-/** Poses the problems of this peer's policy, keeps its memory, and turns its answers into links. {@link Rewirer} makes one call at a time. */
+/**
+ * Hides from {@link Rewirer}, which schedules a peer's choice of links, the differences between two kinds of neighbour
+ * selection policy. {@link PlainCalls} serves ordinary policies, and {@link TalkingCalls} serves policies that exchange
+ * their own messages with other peers. An implementation completes the policy's input, stores the policy's state
+ * between calls, and converts the policy's result to the links that the peer should have. Only one call of the policy
+ * runs at a time.
+ */
 sealed interface PolicyCalls permits PlainCalls, TalkingCalls {
     /** Returns what the policy has remembered. */
     Memory memory();

@@ -4,7 +4,11 @@ import egoist.protocol.parameter.Parameter;
 import java.util.List;
 import java.util.Map;
 
-/** The keys of the {@code protocol:} block, the same in a scenario and in a node's file; {@link PeerConfig#from} reads them. */
+/**
+ * Declares the settings that users may write in the {@code protocol:} section of a simulation scenario or of a node's
+ * configuration file, such as {@code ping} and {@code keep-alive}. Each declaration has the key's name, default,
+ * allowed values and help text. {@link PeerConfig#from} converts the values to a peer's configuration.
+ */
 final class ProtocolKeys {
     static final Map<String, String> NODE_DEFAULTS = Map.of(
             "repair",

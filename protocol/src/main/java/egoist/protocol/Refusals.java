@@ -4,7 +4,11 @@ import egoist.protocol.overlay.IdSet;
 import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 
-/** The peers that have refused a link or have not answered, and the times at which they become candidates again. */
+/**
+ * Remembers the peers that refused this peer's request for a link or did not answer it, so that the neighbour selection
+ * policy does not choose them again at once. The list is cleared after every fifth periodic choice of links. With the
+ * setting {@code retry-links}, it is cleared sooner if the peer lacks a link and has no other peer left to try.
+ */
 final class Refusals {
     /** They become candidates again after at most this many epochs. */
     private static final int EPOCHS = 5;

@@ -7,9 +7,12 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 
 /**
- * Restricts a rewiring decision to replacing the links to draining neighbours, that is, neighbours that are about to
- * leave. All peers that link to such a neighbour decide at the same moment. If two of them also dropped their links to
- * a third peer, each relying on the other's link, that peer would become unreachable.
+ * Limits the changes that a peer makes when a neighbour announces that it is leaving. The peer replaces its link to
+ * that neighbour and keeps all its other links, even if the policy would change more of them.
+ *
+ * <p>The reason is that all peers with a link to the leaving neighbour choose new links at the same moment. Two of them
+ * might both close their links to some third peer, each relying on the other's link. That third peer would then be
+ * unreachable.
  */
 final class Replacement {
     private Replacement() {}

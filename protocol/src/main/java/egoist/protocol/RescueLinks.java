@@ -10,10 +10,12 @@ import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /**
- * Computes <em>rescue links</em>: links to members to which the deciding peer would otherwise have no path. A rescue link takes a
- * free slot, or that of a <em>spare</em> link, whose far end the peer reaches without it. Every path over a spare link
- * has a detour, so no member loses a path, and rescue links cannot oscillate. One rescue link takes up to k + 2 searches of the
- * overlay.
+ * Repairs a partitioned overlay by adding a direct link, called a <em>rescue link</em>, from this peer to a peer that
+ * it cannot otherwise reach. {@link SplitWatch} detects when a rescue link is needed.
+ *
+ * <p>If the peer already has its maximum of k links, the rescue link replaces a redundant link, that is, a link to a
+ * neighbour that remains reachable over another path. No peer therefore becomes unreachable, and repairs cannot undo
+ * each other in a loop. Computing one rescue link takes up to k + 2 searches of the overlay graph.
  */
 final class RescueLinks {
     private final WiringProblem problem;

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The members that announced a restart. For one minute they are neither pinged nor suspected, so they are still
- * members when they return. After that, a member without a new announcement is treated like any unresponsive one.
+ * Remembers which members have announced that they are restarting, so that the failure detector does not declare them
+ * dead in the meantime. For one minute, this peer neither pings such a member nor suspects it of having failed. If the
+ * member has sent no new link-state announcement by then, it is treated like any other member that does not respond.
  */
 final class Restarts {
     private static final long WAIT_MICROS = 60_000_000;

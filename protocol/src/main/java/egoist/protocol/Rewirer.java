@@ -16,8 +16,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when this peer chooses its links: in every epoch, and when the overlay has changed. It takes a snapshot of the peer's view as a
- * {@link WiringProblem}, and has the driver solve it. {@link PolicyCalls} interprets the answer, and {@link LinkMover} changes the links.
+ * Decides when a peer chooses its links again: periodically (once per <em>epoch</em>, 60 s by default), and after
+ * events such as the loss of a link. For each choice, this class copies what the peer knows about the overlay into a
+ * {@link WiringProblem}, and asks the simulator or node to run the neighbour selection policy on that copy.
+ * {@link PolicyCalls} processes the policy's result, and {@link LinkMover} opens and closes the links.
  */
 final class Rewirer {
     private final int self;

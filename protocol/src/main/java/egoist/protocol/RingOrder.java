@@ -1,11 +1,15 @@
 package egoist.protocol;
 
+import egoist.protocol.policy.RingDonation;
 import java.util.Arrays;
 import java.util.Comparator;
 
 /**
- * The order of peers on the ring that k-regular wirings and donated links use. All peers must use the same order. Live
- * nodes therefore order by global ids, because local ids differ between processes.
+ * Arranges all peers in a circle, for policies that link each peer to the next one or to peers at fixed offsets.
+ * Linking each peer to the next is also how a disconnected overlay is {@linkplain RingDonation reconnected}.
+ *
+ * <p>All peers must use the same order. A simulation can order the peers by their integer ids. Real nodes each assign
+ * those integers differently, so they order the peers by their globally unique ids instead.
  */
 @FunctionalInterface
 public interface RingOrder {

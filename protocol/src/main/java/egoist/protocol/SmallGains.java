@@ -15,7 +15,11 @@ import egoist.protocol.policy.internal.RingSetting;
 import egoist.protocol.policy.internal.SeeksAllPaths;
 import java.util.Arrays;
 
-/** Recognises the rewirings that only follow the noise of pings. */
+/**
+ * Tests whether a change of links that the policy proposes would improve a peer's paths by no more than the
+ * {@linkplain PingNoise noise in its ping measurements}. If so, the peer keeps its current links. Without this test,
+ * jitter would make a peer switch back and forth between links that are equally good.
+ */
 final class SmallGains {
     private SmallGains() {}
 

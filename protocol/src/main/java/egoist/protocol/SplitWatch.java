@@ -12,12 +12,14 @@ import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /**
- * Finds the members that are <em>apart</em>, and opens {@link RescueLinks} to them. A member is apart if it is alive, but two
- * inspections in a row have found no path to it. That test needs only the announcements of this peer's own part of the
- * overlay.
+ * Detects that the overlay is partitioned, and opens {@linkplain RescueLinks direct links} to the peers that are cut
+ * off. It periodically searches this peer's link-state database for paths to all live peers. A peer to which two
+ * searches in a row find no path is called <em>apart</em>. This test needs no information from the other side of the
+ * partition.
  *
- * <p>The peer first asks such a member for the announcements of those that are apart. They may show a path after all.
- * Otherwise the answer proves what no ping can: that the transport of links works between the two peers.
+ * <p>Before opening a link to such a peer, this peer asks it for the link-state announcements of the unreachable peers.
+ * Those announcements may show that a path exists after all. If not, the reply at least proves that a link can work,
+ * which a ping cannot prove, because pings may use a different transport.
  */
 final class SplitWatch {
     /** With immediate repair. Otherwise there is one inspection in each epoch. */

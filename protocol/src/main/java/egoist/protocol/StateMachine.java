@@ -6,8 +6,12 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.internal.Decision;
 
 /**
- * A state machine that is run by a driver: a {@link Peer}, a peer with a journal, or the {@link Bootstrap}.
- * Its outputs are calls to its {@link Environment}; the inputs return nothing.
+ * The methods through which the simulator or a real node runs a peer: it starts the peer, delivers messages and timer
+ * events, passes in newly chosen links, and stops the peer. These methods return no results. The peer acts only by
+ * calling its {@link Environment}, for example to send a message.
+ *
+ * <p>Implementations include {@link Peer}, the {@linkplain Bootstrap bootstrap server}, and a wrapper that logs a
+ * peer's inputs for a later replay.
  */
 public interface StateMachine {
     /** Starts joining and sets the first timers. Must be called first, and only once. */

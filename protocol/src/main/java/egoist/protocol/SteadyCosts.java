@@ -4,9 +4,11 @@ import egoist.protocol.metric.SmoothedCosts;
 import egoist.protocol.metric.Smoothing;
 
 /**
- * Holds each link's cost until its moving average has moved by more than the noise (a dead band). The average changes
- * with every ping, so two links of nearly equal value keep trading places, and a policy would swap them forever. With
- * constant input, every policy comes to rest where it would on a network without noise.
+ * Applies a dead band to measured link costs, so that jitter does not make a peer change its links forever. The moving
+ * average of a link's cost changes with every ping, so two nearly equal links would take turns at being the better one.
+ * This class keeps reporting a link's previous cost until the average has moved by more than the
+ * {@linkplain PingNoise measurement noise}. The policy then sees constant costs, and settles as it would on a network
+ * without jitter.
  */
 final class SteadyCosts {
     /** The band is at least this fraction of the cost, because long paths vary more than the median link does. */

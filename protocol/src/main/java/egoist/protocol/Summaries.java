@@ -10,7 +10,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Builds the summaries that partners exchange to compare their databases, and finds the differences. */
+/**
+ * Helps two neighbours to synchronize their link-state databases without sending all entries. One neighbour sends a
+ * {@link DatabaseSummary}, which lists only the version number of each peer's announcement. The other neighbour
+ * compares the summary with its own database, to find the announcements that it must request and the departures that
+ * the sender has missed. This class builds the summary and makes the comparison.
+ */
 final class Summaries {
     /**
      * The differences between a partner's summary and the local database.

@@ -7,9 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Other peers' links that path tests found worse than announced. After three such tests in a row, the suspicion is
- * <em>proven</em>: this peer uses the measured cost for a limited time. After that time, one more bad test proves it
- * again. Suspicions are never announced, so a malicious peer cannot use them against others.
+ * Remembers the links between other peers that were slower than announced when this peer
+ * {@linkplain PathProber tested a path} over them. After a link fails three tests in a row, this peer computes its
+ * paths with the link's measured cost instead of the announced cost, for the time {@code path-memory}. After that time,
+ * a single failed test is enough to bring the measured cost back.
+ *
+ * <p>These records are never sent to other peers, so a malicious peer cannot use them to discredit honest links.
  */
 final class SuspectLinks {
     private static final int TRIALS = 3;

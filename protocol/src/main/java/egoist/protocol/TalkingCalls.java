@@ -5,6 +5,7 @@ import egoist.protocol.overlay.IdSet;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.TalkingPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Decision;
 import egoist.protocol.policy.internal.Mail;
@@ -15,7 +16,12 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of a talking policy on a peer with a full view. {@link Mailbox} has the rules. */
+/**
+ * Runs a {@link TalkingPolicy}, a neighbour selection policy that exchanges its own messages with other peers, on a
+ * {@link Peer}. This class prepares the policy's input for each periodic decision, incoming message and expired timer.
+ * After each call, it stores the policy's state and sends the policy's messages. {@link Mailbox} determines the order
+ * of the calls and limits the rate of messages.
+ */
 final class TalkingCalls implements PolicyCalls {
     private final int self;
     private final PeerContext context;

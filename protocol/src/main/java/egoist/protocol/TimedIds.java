@@ -3,9 +3,11 @@ package egoist.protocol;
 import java.util.function.IntConsumer;
 
 /**
- * A FIFO queue of peer ids with non-decreasing due times, and optionally the id of a requesting peer for each. A peer
- * has three of these queues, so entries are compact: eight bytes, or twelve with a requester. Each time is stored as
- * the difference from the previous entry.
+ * A compact FIFO queue of peer ids with deadlines, used to detect timeouts, for example of pings. Entries must be added
+ * in the order of their deadlines. An entry can also hold the id of a second peer, on whose behalf the ping was sent.
+ *
+ * <p>Every peer has three of these queues, and a simulation has thousands of peers. Each deadline is therefore stored
+ * as the difference from the previous one, so that an entry takes eight bytes, or twelve with the second id.
  */
 final class TimedIds {
     /** Marks a cancelled entry. */

@@ -1,6 +1,11 @@
 package egoist.protocol;
 
-/** The timers of a peer. Each is pending at most once at a time, and none but {@link #POLICY} is ever replaced. */
+/**
+ * The kinds of timer that a peer uses for its periodic work, such as sending pings and keep-alives. The peer sets a
+ * timer with {@link Environment#wake}, and the simulator or node calls {@link Peer#expire} when it fires. At most one
+ * timer of each kind is pending. Only a {@link #POLICY} timer may be set again while it is pending, which replaces the
+ * earlier one.
+ */
 public enum Timer {
     /** Ask for members, open the first links, and later renew the entry in the bootstrap server's member list. */
     JOIN,

@@ -25,8 +25,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds snapshots of the overlay as this peer sees it. A snapshot is a copy, so a policy can use it on another thread
- * while the peer continues.
+ * Builds the graph of the overlay as one peer currently knows it, from the peer's link-state database, its list of live
+ * members and its own measurements. The main use is the
+ * {@linkplain WiringProblem input of the neighbour selection policy}. Each result is a copy, so the policy can work on
+ * it in another thread while the peer continues to handle messages.
  */
 final class View {
     private final int self;

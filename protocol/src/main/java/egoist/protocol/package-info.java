@@ -1,61 +1,74 @@
 /**
- * The overlay peer: a single-threaded state machine without I/O. Start at {@link egoist.protocol.Peer} (its inputs and
- * event handlers) and {@link egoist.protocol.Environment} (its outputs). A <em>driver</em>, either the simulator or a
- * node, supplies time, randomness and the network. {@code protocol/docs/glossary.md} defines the terms,
- * {@code src/test/resources/conversations} holds example exchanges, and
- * {@code src/test/resources/original-client.tsv} compares the peer with the original client.
+ * The protocol that one peer of the overlay runs: it joins, measures its links to the other peers, floods link-state
+ * announcements, chooses its neighbours and detects failures. Start reading at {@link egoist.protocol.Peer}, which has
+ * the peer's inputs and event handlers, and at {@link egoist.protocol.Environment}, which has its outputs.
+ *
+ * <p>A peer is a single-threaded state machine that does no I/O. The program that runs it, called its <em>driver</em>,
+ * is either the simulator or a real node, and supplies the time, random numbers and the network. The peer in this
+ * package knows all members of the overlay. The package {@code partial.internal} has a peer that knows only a sample of
+ * them.
+ *
+ * <p>{@code protocol/docs/glossary.md} defines the terms, {@code src/test/resources/conversations} has example
+ * transcripts of a peer's inputs and outputs, and {@code src/test/resources/original-client.tsv} compares this code
+ * with the original EGOIST client.
  *
  * <h2>What a peer does</h2>
  *
  * <ol>
- *   <li>Join: {@code Joining} asks the roster or any member for the member list. {@code LinkProber} measures those
- *       members, and after the boot delay {@code Rewirer} links to some of them.
- *   <li>Catch up: {@code LinkState} requests the whole link-state database from the first partner.
- *   <li>Measure: {@code LinkProber} pings each member once per period. The metric converts each reply to a cost, which
- *       is smoothed.
- *   <li>Announce: {@code OwnLinks} announces the open links when they change, and {@code LinkState} floods
- *       announcements, forwarding each one once.
- *   <li>Rewire: in each epoch, {@code Rewirer} passes a snapshot from {@code View} to the driver, which runs the
- *       policy and calls {@link egoist.protocol.Peer#adopt}. {@code Partners} opens the new links and then closes the
+ *   <li>Join: {@code Joining} asks the bootstrap server or any member for the list of members. {@code LinkProber} pings
+ *       those members, and after the time {@code boot-delay}, {@code Rewirer} opens links to some of them.
+ *   <li>Learn the topology: {@code LinkState} requests the whole link-state database from the peer's first neighbour.
+ *   <li>Measure: {@code LinkProber} pings each member once per period. The metric, such as delay, converts each reply
+ *       to a link cost, which is smoothed with a moving average.
+ *   <li>Announce: {@code OwnLinks} announces the peer's links when they change. {@code LinkState} floods the
+ *       announcements of all peers, and forwards each announcement once.
+ *   <li>Choose links: once per period, called an <em>epoch</em>, {@code Rewirer} passes a snapshot of the overlay from
+ *       {@code View} to the driver. The driver runs the neighbour selection policy on the snapshot, and passes the
+ *       chosen links to {@link egoist.protocol.Peer#adopt}. {@code Partners} opens the new links and then closes the
  *       old ones.
- *   <li>Detect failures: after two lost pings, partners ping the member too. If none reaches it, {@code Membership}
- *       considers it dead, for this peer only. Links to it are replaced at once or in the next epoch.
- *   <li>Expire: an origin that has not announced for the {@code expiry} time becomes a tombstone in the database, and
- *       is removed later.
+ *   <li>Detect failures: when a member misses two pings in a row, the peer asks some neighbours to ping that member. If
+ *       no neighbour reaches it, {@code Membership} considers the member dead, without informing other peers. A link to
+ *       a dead member is replaced at once or in the next epoch, depending on the setting {@code repair}.
+ *   <li>Expire: if a member has sent no announcement for the time {@code expiry}, its entry in the database becomes a
+ *       tombstone, which is removed later.
  * </ol>
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>For drivers: {@code StateMachine}, {@code Peer}, {@code Bootstrap} (the roster), {@code Environment},
- *       {@code Timer}, {@code PeerStatus}, {@code ForeseenPings}.
+ *   <li>For drivers: {@code StateMachine}, {@code Peer}, {@code OverlayPeer}, {@code Bootstrap} (the bootstrap server),
+ *       {@code Environment}, {@code Timer}, {@code PeerStatus}, {@code ForeseenPings}.
  *   <li>Configuration: {@code PeerConfig}, {@code ProtocolKeys}, {@code PeerRecipe}, {@code RingOrder},
  *       {@code LinkBias}.
- *   <li>Shared by the components: {@code PeerContext}, {@code PeerNews}, {@code Inbox}, {@code Counters},
+ *   <li>Shared by a peer's components: {@code PeerContext}, {@code PeerNews}, {@code Inbox}, {@code Counters},
  *       {@code TimedIds}.
- *   <li>Membership: {@code Joining}, {@code Membership}, {@code Restarts}, {@code Departure}, {@code LocalHealth}.
- *   <li>Measurement: {@code LinkProber}, {@code PingSchedule}, {@code PingNoise}, {@code LossMonitor}, {@code OwnLoad},
- *       {@code OwnCoordinate}.
+ *   <li>Membership: {@code Joining}, {@code Membership}, {@code DistantWatch}, {@code LinkPaths}, {@code Restarts},
+ *       {@code Departure}, {@code LocalHealth}.
+ *   <li>Measurement: {@code LinkProber}, {@code PingSchedule}, {@code PingNoise}, {@code SteadyCosts},
+ *       {@code LossMonitor}, {@code OwnLoad}, {@code OwnCoordinate}.
  *   <li>Link state: {@code LinkState}, {@code OwnLinks}, {@code Summaries}.
- *   <li>Links and rewiring: {@code Links}, {@code Partners}, {@code LinkRequests}, {@code Rewirer}, {@code View}, {@code OwnFacts}, {@code Orphans},
- *       {@code Replacement}, {@code SmallGains}, {@code DecisionThrottle}, {@code PolicyCalls}, {@code LinkMover}, {@code Refusals}.
+ *   <li>Choosing links: {@code Rewirer}, {@code View}, {@code OwnFacts}, {@code Orphans}, {@code Replacement},
+ *       {@code SmallGains}, {@code DecisionThrottle}, {@code Refusals}, and {@code PolicyCalls} with {@code PlainCalls}
+ *       and {@code TalkingCalls}.
+ *   <li>Opening and closing links: {@code Links}, {@code LinkMover}, {@code Partners}, {@code LinkRequests}.
  *   <li>Keeping the overlay connected: {@code SplitWatch}, {@code ConnectingLinks}, {@code RescueLinks}.
- *   <li>Checking other peers' claims: {@code FarEndReports}, {@code LinkCheck}, {@code PathProber}, {@code PathTrial},
- *       {@code SuspectLinks}.
+ *   <li>Checking the links that other peers announce: {@code FarEndReports}, {@code LinkCheck}, {@code PathProber},
+ *       {@code PathTrial}, {@code SuspectLinks}.
  * </ul>
  *
  * <h2>Threads</h2>
  *
- * <p>A peer has no locks, and the driver must call it from one thread at a time. A wiring problem is a copy, so the
- * policy may run on another thread.
+ * <p>A peer has no locks, so the driver must call it from one thread at a time. The snapshot that the policy gets is a
+ * copy, so the policy may run on another thread.
  *
  * <h2>Invariants</h2>
  *
  * <ul>
  *   <li>The same inputs, times and random numbers produce the same outputs.
- *   <li>At most one request for a wiring, and at most one instance of each timer, is pending.
+ *   <li>At most one request to run the policy, and at most one instance of each timer, is pending.
  *   <li>Any message may be lost, duplicated or reordered.
- *   <li>Verdicts about dead peers and suspect paths are local and never sent to others.
+ *   <li>A peer never tells other peers that it considers a member dead, or that its own path tests found a link slower
+ *       than announced.
  * </ul>
  */
 @NullMarked
