@@ -9,9 +9,34 @@ import java.util.function.IntBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rule by which a peer chooses its out-neighbours. Implementations must be immutable, thread-safe and pure: the same
- * problem gives the same wiring. A policy that depends on earlier decisions returns a {@link Memory} from
- * {@link #remember} and receives it in the next problem.
+ * A neighbour selection policy: it decides to which other peers a peer opens its links. Implement this interface to
+ * test your own policy in the simulator or to run it on real nodes. Only {@link #choose} is required. It gets what the
+ * peer knows, a {@link WiringProblem}, and returns the chosen neighbours, a {@link Wiring}. This example links to the
+ * nearest peers:
+ *
+ * <pre>{@code
+ * public record Nearest() implements WiringPolicy {
+ *     public Wiring choose(WiringProblem problem) {
+ *         return Wiring.of(KClosest.best(problem, problem.linkable(), problem.degree()));
+ *     }
+ * }
+ * }</pre>
+ *
+ * <p>A policy must be immutable, thread-safe and deterministic: the same input must give the same links. Derive random
+ * numbers from {@link WiringProblem#seed}. Most authors need at most five of the default methods, which come first in
+ * the source:
+ *
+ * <ul>
+ *   <li>{@link #reads} lists the inputs that the policy needs. It makes more inputs available, and can make large
+ *       simulations faster.
+ *   <li>{@link #linkUse} says whether a link carries traffic in one direction or in both.
+ *   <li>{@link #connectivity} says whether Egoist should add links when the chosen links leave some peers unreachable.
+ *   <li>{@link #remember} keeps state from one choice to the next.
+ *   <li>{@link #inLinkRule} accepts or refuses the links that other peers open.
+ * </ul>
+ *
+ * <p>The other methods set limits, let the simulator skip work, or exist for built-in policies. To exchange your own
+ * messages between peers, implement {@link TalkingPolicy}.
  */
 public interface WiringPolicy {
     /** How a policy keeps the overlay connected (EGOIST, CoNEXT 2008, section 3.2). */
@@ -45,164 +70,59 @@ public interface WiringPolicy {
     /** The value of {@link #nearestNeeded} for a policy that needs all members and the costs of links to them. */
     int ALL_PEERS = -1;
 
+    // The one method that every policy implements.
+
     /**
-     * Returns the next wiring of {@code problem.self()}: at most {@code problem.degree()} neighbours from
-     * {@code problem.linkable()}, and all of them if there are no more than that.
+     * Returns the neighbours that the peer {@code problem.self()} is to have from now on. They are at most
+     * {@code problem.degree()} of the peers in {@code problem.linkable()}, and all of those peers if there are no more
+     * than that.
      */
     Wiring choose(WiringProblem problem);
 
-    /**
-     * Returns the same wiring as {@link #choose} for a newcomer that has no links in either direction, possibly
-     * faster.
-     *
-     * @param others the path sums of the other members
-     */
-    default Wiring chooseFirst(WiringProblem problem, PathSums others) {
-        return choose(problem);
-    }
+    // The methods that the author of a policy is most likely to override.
 
     /**
-     * Declares the inputs that the policy reads when it opens {@code degree} links. Only their counts may depend on that
-     * number. A user's policy with a declaration gets no other inputs, starts without links, and need not override
-     * {@link #nearestNeeded}, {@link #observesDeliveries} or {@link #choosesFirstLinks}. It may also open fewer links than
-     * there are candidates, and its current links are always among them.
+     * Lists the inputs that the policy reads when it opens {@code degree} links. Which inputs are listed must not
+     * depend on {@code degree}, but their counts, such as the size of a sample, may. If a user's policy overrides this
+     * method, it gets no other inputs, its peer starts without links, and it need not override {@link #nearestNeeded},
+     * {@link #observesDeliveries} or {@link #choosesFirstLinks}. It may also open fewer links than allowed, and its
+     * current neighbours are always among the peers that it may link to.
      */
     default Reads reads(int degree) {
         return Reads.UNDECLARED;
     }
 
-    /** Returns the rule for links that others open to the peer; null to accept all for which its limit has room. */
-    default @Nullable InLinkRule inLinkRule() {
-        return null;
-    }
-
-    /** Returns whether a peer starts without links, instead of with random ones. */
-    default boolean choosesFirstLinks() {
-        return false;
+    /** Returns whether this policy's links carry traffic in one direction, which is the default, or in both. */
+    default LinkUse linkUse() {
+        return LinkUse.ONE_WAY;
     }
 
     /**
-     * Returns the search that {@link #reads} selects with partial views. Released policies have this method.
-     *
-     * @deprecated use {@link #reads}; drivers ignore an override
-     * @hidden
+     * Returns how the overlay stays connected under this policy. By default, Egoist links all peers in a ring if the
+     * chosen links leave some peer unreachable.
      */
-    @Internal
-    @Deprecated
-    default Discovery discovery(int degree) {
-        return Discovery.of(reads(degree), degree);
+    default Connectivity connectivity() {
+        return Connectivity.RING;
     }
 
     /**
-     * Returns whether the choice may depend on the problem's random seed or on the policy's memory of earlier
-     * decisions. If not, a driver may skip a decision when nothing else has changed.
-     */
-    default boolean drawsLots() {
-        return true;
-    }
-
-    /**
-     * Returns whether a peer that kept its links may still change them later although nothing else changed, because
-     * the policy draws new candidates or learns. A simulated game with such a policy runs for all its rewiring epochs.
-     * A game with any other policy ends at its first epoch without a change.
-     */
-    default boolean explores() {
-        return drawsLots() && !followsMembershipAlone();
-    }
-
-    /**
-     * Returns whether the policy scores neighbours by when their messages arrive. A simulator then puts the true link
-     * costs into the problem instead of the announced ones, because a false announcement changes no arrival time. A
-     * real node has only announced costs.
-     */
-    default boolean observesDeliveries() {
-        return false;
-    }
-
-    /**
-     * Returns this policy with access to the link costs of all pairs, which only a simulator can provide. Most
-     * policies do not use them.
-     *
-     * @param costs maps the ids of two peers to the cost of a direct link; must be constant and thread-safe
-     */
-    default WiringPolicy withAllCosts(IntBinaryOperator costs) {
-        return this;
-    }
-
-    /**
-     * Returns this policy for an overlay in which peers are the sources of messages in proportion to their weights as
-     * targets. Only a policy that {@linkplain #observesDeliveries observes deliveries} is affected.
-     */
-    default WiringPolicy withWeightedSources() {
-        return this;
-    }
-
-    /**
-     * Returns the state that the policy receives with the peer's next problem, after {@link #choose} returned
-     * {@code chosen} for this problem. Like {@link #choose}, this method must be a pure function.
+     * Returns the state that the policy is to find in {@link WiringProblem#memory} when the peer next chooses its
+     * links. It is called after {@link #choose} has returned {@code chosen} for this problem. Like {@link #choose},
+     * this method must be a pure function.
      */
     default Memory remember(WiringProblem problem, Wiring chosen) {
         return Memory.NONE;
     }
 
     /**
-     * Returns whether {@link #remember} may return anything but {@link Memory#NONE}. If not, a driver need not call
-     * it.
+     * Returns the rule that accepts or refuses the links that other peers open to this peer. With null, the peer
+     * accepts all links up to its limit. A policy that returns a rule must also override {@link #reads}.
      */
-    default boolean remembers() {
-        return true;
+    default @Nullable InLinkRule inLinkRule() {
+        return null;
     }
 
-    /**
-     * Returns the policy that one peer follows. It is this policy, except in a simulation whose peers form groups
-     * with different policies. Only the simulator overrides this method.
-     */
-    default WiringPolicy forPeer(int peer) {
-        return this;
-    }
-
-    /**
-     * Returns whether links may be opened to a peer. A driver leaves the other peers out of a problem's candidates.
-     * Only the simulator overrides this method, for groups of peers that accept no links.
-     */
-    default boolean acceptsLinks(int peer) {
-        return true;
-    }
-
-    /** Returns how this policy keeps the overlay connected. */
-    default Connectivity connectivity() {
-        return Connectivity.RING;
-    }
-
-    /** Returns the direction in which this policy's links carry traffic. */
-    default LinkUse linkUse() {
-        return LinkUse.ONE_WAY;
-    }
-
-    /**
-     * Returns whether the choice depends only on the set of members, so that the policy never rewires without churn.
-     */
-    default boolean followsMembershipAlone() {
-        return false;
-    }
-
-    /**
-     * Returns how many of the nearest peers a decision needs, or {@link #ALL_PEERS}. With any other value, a large game
-     * may pose a problem whose members are only the deciding peer, its neighbours, its successor on the ring, a few
-     * random peers, and that many of the nearest peers that have room for a link and are not yet connected to it. Such
-     * a problem takes constant time to prepare. The policy must read the overlay with {@code Overlay.first}, not with
-     * {@code stride}.
-     *
-     * @param degree the number of links that the peer opens
-     */
-    default int nearestNeeded(int degree) {
-        return ALL_PEERS;
-    }
-
-    /** Returns the maximum number of relays on a path. This limits routing, not the choice of links. */
-    default int mostRelays() {
-        return ANY_RELAYS;
-    }
+    // Limits on the links, the paths and the size of the overlay.
 
     /**
      * Returns the number of links that a peer chooses, for a configured k and a number of members. It is k, except for
@@ -223,7 +143,7 @@ public interface WiringPolicy {
     }
 
     /**
-     * Returns the limit on the links, including in-links, of a peer that opens {@code degree} links;
+     * Returns the limit on all links, outgoing and incoming, of a peer that opens {@code degree} links;
      * {@link TwoWayLinks#ANY_LINKS} for no limit.
      */
     default int mostLinks(int degree) {
@@ -231,12 +151,18 @@ public interface WiringPolicy {
     }
 
     /**
-     * Returns the number of in-links beyond which a peer that opens {@code degree} links refuses requests, in the
-     * protocol and on real nodes. Links donated to the ring are still accepted. If a policy sets no such number, a
-     * peer derives it from {@link #mostLinks}.
+     * Returns the number of incoming links beyond which a peer that opens {@code degree} links refuses requests. It
+     * applies on real nodes and in simulations that exchange messages, but not in the mode {@code game}. The links of
+     * the {@linkplain Connectivity#RING ring} are still accepted. If a policy sets no such number, a peer derives it
+     * from {@link #mostLinks}.
      */
     default int mostInLinks(int degree) {
         return Integer.MAX_VALUE;
+    }
+
+    /** Returns the maximum number of relays on a path. This limits routing, not the choice of links. */
+    default int mostRelays() {
+        return ANY_RELAYS;
     }
 
     /**
@@ -254,4 +180,128 @@ public interface WiringPolicy {
      * @throws IllegalArgumentException if the overlay is too large; the message gives the limits
      */
     default void admit(int peers, int degree) {}
+
+    // Hints that let the simulator or node skip work. The defaults are safe for any policy.
+
+    /**
+     * Returns whether the choice may depend on the problem's random seed or on the state that the policy has saved. If
+     * not, the simulator may skip a call of {@link #choose} when nothing else has changed.
+     */
+    default boolean drawsLots() {
+        return true;
+    }
+
+    /**
+     * Returns whether a peer that kept its links may still change them later although nothing else changed, because the
+     * policy tries new random peers or learns. If so, a simulation in the mode {@code game} runs for all its rounds.
+     * Otherwise it ends after the first round in which no peer changes its links.
+     */
+    default boolean explores() {
+        return drawsLots() && !followsMembershipAlone();
+    }
+
+    /**
+     * Returns whether the choice depends only on the set of members, so that the links change only when a peer joins or
+     * leaves.
+     */
+    default boolean followsMembershipAlone() {
+        return false;
+    }
+
+    /**
+     * Returns whether {@link #remember} may return anything but {@link Memory#NONE}. If not, the simulator or node need
+     * not call that method.
+     */
+    default boolean remembers() {
+        return true;
+    }
+
+    /**
+     * Returns the same links as {@link #choose}, possibly faster, for a joining peer that has no links in either
+     * direction.
+     *
+     * @param others the path sums of the other members
+     */
+    default Wiring chooseFirst(WiringProblem problem, PathSums others) {
+        return choose(problem);
+    }
+
+    // Older ways to declare inputs. A new policy overrides reads() instead.
+
+    /** Returns whether a peer starts without links, instead of with random ones. */
+    default boolean choosesFirstLinks() {
+        return false;
+    }
+
+    /**
+     * Returns whether the policy scores neighbours by when their messages arrive. A simulator then puts the true link
+     * costs into the problem instead of the announced ones, because a false announcement changes no arrival time. A
+     * real node has only announced costs.
+     */
+    default boolean observesDeliveries() {
+        return false;
+    }
+
+    /**
+     * Returns how many of the nearest peers the policy needs to see, or {@link #ALL_PEERS}. Any other value lets a
+     * large simulation in the mode {@code game} prepare the policy's input in constant time. The input then lists only
+     * the choosing peer, its neighbours, its successor on the ring, a few random peers, and that many of the nearest
+     * peers that have room for a link and are not yet connected to it. The policy must then read the overlay with
+     * {@code Overlay.first}, not with {@code stride}.
+     *
+     * @param degree the number of links that the peer opens
+     */
+    default int nearestNeeded(int degree) {
+        return ALL_PEERS;
+    }
+
+    /**
+     * Returns what a peer that knows only a sample of the others must request from them, as {@link #reads} determines
+     * it. This method remains because policies of earlier releases override it.
+     *
+     * @deprecated use {@link #reads}; drivers ignore an override
+     * @hidden
+     */
+    @Internal
+    @Deprecated
+    default Discovery discovery(int degree) {
+        return Discovery.of(reads(degree), degree);
+    }
+
+    // Methods that adapt a policy to one simulation.
+
+    /**
+     * Returns this policy with access to the link costs of all pairs, which only a simulator can provide. Most
+     * policies do not use them.
+     *
+     * @param costs maps the ids of two peers to the cost of a direct link; must be constant and thread-safe
+     */
+    default WiringPolicy withAllCosts(IntBinaryOperator costs) {
+        return this;
+    }
+
+    /**
+     * Returns this policy for an overlay in which each peer publishes messages in proportion to its weight as a
+     * destination. Only a policy that {@linkplain #observesDeliveries scores the arrival times of messages} is
+     * affected.
+     */
+    default WiringPolicy withWeightedSources() {
+        return this;
+    }
+
+    /**
+     * Returns the policy that one peer follows. It is this policy, except in a simulation whose peers form groups
+     * with different policies. Only the simulator overrides this method.
+     */
+    default WiringPolicy forPeer(int peer) {
+        return this;
+    }
+
+    /**
+     * Returns whether other peers may open links to the given peer. If not, that peer is never offered to a policy as a
+     * possible neighbour. Only the simulator overrides this method, for groups of peers that accept no links.
+     */
+    default boolean acceptsLinks(int peer) {
+        return true;
+    }
 }
