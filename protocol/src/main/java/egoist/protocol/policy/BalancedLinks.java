@@ -8,10 +8,15 @@ import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.SoftLimit;
 
 /**
- * Makes best response with two-way links avoid busy peers, as {@link SoftLimit} describes. Otherwise most links lead to a
- * few central peers, whose failure cuts most paths.
+ * Implements the policy {@code balanced-best-response}, which keeps the links of an overlay from concentrating on a few
+ * central peers. The failure of those peers would otherwise break most paths.
  *
- * @param busyAt the soft limit, or 0 to derive it from the links that the peer opens
+ * <p>This class wraps {@link BestResponse}, which picks the neighbours that give a peer the shortest paths, here over
+ * bidirectional links. Peers that already have many links are removed from the possible new neighbours, as long as
+ * enough other peers remain. {@link SoftLimit} describes this kind of limit.
+ *
+ * @param busyAt the number of links at which a peer is avoided, or 0 to derive it from the number of links that the
+ *     choosing peer opens
  */
 record BalancedLinks(WiringPolicy policy, int busyAt) implements ForwardingPolicy {
     static final Parameter BUSY_AT = Parameter.integer(

@@ -13,12 +13,15 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Best response: the wiring that minimises the peer's own cost, given the links of all other peers (EGOIST, CoNEXT
- * 2008, section 2.1). It is approximated by local search from the current wiring. With a threshold it is BR(epsilon)
- * of section 4.3, which rewires only for a sufficient gain.
+ * Egoist's own neighbour selection policy: a peer selfishly picks the links that minimise the sum of its path costs to
+ * all other peers, taking their links as given. Game theory calls this a <em>best response</em> (EGOIST, CoNEXT 2008,
+ * section 2.1).
  *
- * <p>The search swaps one link at a time. Ties go to the smallest id of the entering peer, then of the leaving peer,
- * so the result depends only on the problem. Reaching one more target outweighs any reduction of path costs.
+ * <p>The exact problem is NP-hard, so the policy uses local search: starting from the current links, it replaces one
+ * link at a time while that lowers the cost. Reaching one more peer outweighs any reduction in path costs. Ties go to
+ * the smallest id of the new neighbour, then of the replaced neighbour, so the result is deterministic.
+ *
+ * <p>With a threshold, the peer changes its links only if it saves more than that fraction of its cost (section 4.3).
  */
 public final class BestResponse implements WiringPolicy, CompactReader, SeeksAllPaths {
     private static final int[] NONE = {};

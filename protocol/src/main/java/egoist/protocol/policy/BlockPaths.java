@@ -8,13 +8,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the best paths along which flooded blocks (the messages of a block chain) travel from their sources to the
- * deciding peer, over given last links. The search runs backwards from the deciding peer.
+ * Estimates when flooded messages, such as the blocks of a blockchain, would reach one peer through given neighbours.
+ * {@link Deliveries} needs these estimates for policies that rank neighbours by delivery time. The estimate is the
+ * shortest path from each message's publisher, found by one search backwards from the receiving peer.
  *
  * <p>If every hop adds a processing time, no link is much shorter than the others, and the search needs no priority
- * queue. It then advances in <em>steps</em> of the length of the shortest link, and all peers whose distances fall
- * within one step are finalized together. The search ends two steps before the farthest source, because that source's
- * own links determine the rest of its path.
+ * queue. It then advances in <em>steps</em> as long as the shortest link, and finalizes all peers within one step
+ * together. The search stops two steps before the farthest publisher, because the publisher's own links determine the
+ * rest of its path.
  */
 final class BlockPaths {
     /**

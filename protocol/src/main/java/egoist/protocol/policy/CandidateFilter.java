@@ -7,9 +7,10 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Selects candidate neighbours when there are too many members to measure. Half are the nearest by network
- * coordinates, which need no measurement. The other half is drawn at random for each decision, so that every peer is
- * eventually considered.
+ * Narrows down the peers that a policy considers as new neighbours, when the overlay is too large to measure the delay
+ * to every peer. The setting {@code filter} gives the number of these candidates. Half of them are the nearest peers
+ * according to network coordinates, which estimate delays without measuring them. The other half are drawn at random
+ * each time the peer chooses its links, so every peer is eventually considered.
  */
 public final class CandidateFilter {
     private CandidateFilter() {}

@@ -12,9 +12,12 @@ import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.util.Arrays;
 
 /**
- * Wraps a policy so that it accounts for the time each peer takes to validate a message before forwarding it. That
- * time is added to the cost of every link. This overstates each path by one validation, which does not change any
- * choice.
+ * Wraps a neighbour selection policy so that it takes into account the time that each peer needs to validate a message
+ * before forwarding it, as in a blockchain network. The wrapper adds that time to the delay of every link, so the
+ * policy prefers paths with fewer hops.
+ *
+ * <p>A path has one more link than it has forwarding peers, so its delay is overstated by one validation time. That
+ * error is the same for all paths, and does not affect which links are chosen.
  *
  * @hidden
  */

@@ -13,12 +13,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The times at which recent messages reached the deciding peer through each of its <em>partners</em>, the peers linked
- * with it in either direction. Methods take a partner's index in {@link #partners}. Not thread-safe.
+ * The times at which recent broadcast messages reached a peer through each of its neighbours. A policy reads these
+ * times if it keeps the neighbours that deliver fastest, as Perigee does. Methods identify a neighbour by its index in
+ * {@link #partners}, which covers both outgoing and incoming links. Not thread-safe.
  *
- * <p>If no real messages are published, the times are those of flooded blocks from random sources. A block from source s
- * arrives through partner u after it has travelled the best path from s to u that avoids the peer itself, and then the
- * link from u. Processing takes no time.
+ * <p>If no application publishes messages, the times are estimated for imaginary messages, called <em>blocks</em>, that
+ * random peers flood. A block's time through a neighbour is the delay of the shortest path from the publisher to that
+ * neighbour, plus the delay of the last link. That path may not pass through the receiving peer, and processing takes
+ * no time.
  */
 public final class Deliveries {
     /** The arrival time that stands for a block that never arrives through a given linked peer. */

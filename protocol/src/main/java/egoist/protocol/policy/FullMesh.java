@@ -3,10 +3,17 @@ package egoist.protocol.policy;
 import egoist.protocol.overlay.Wiring;
 
 /**
- * Full mesh: a link to every member, regardless of k. With shortest-path routing it is the bound that no wiring of k
- * links can beat (EGOIST, CoNEXT 2008, section 4.2). With at most one relay it is RON (Andersen, Balakrishnan,
- * Kaashoek, Morris, SOSP 2001); the quorum system of Sontag, Zhang, Phanishayee, Andersen and Karger (CoNEXT 2009)
- * finds the same paths with less traffic. Without relays it is the underlying network.
+ * A baseline policy that links every peer to every other peer, ignoring the configured number of links. It models three
+ * systems, depending on how many relays a path may use:
+ *
+ * <ul>
+ *   <li>With any number of relays, it gives the best possible paths, which no overlay with fewer links can beat
+ *       (EGOIST, CoNEXT 2008, section 4.2).
+ *   <li>With at most one relay, it models Resilient Overlay Networks (Andersen, Balakrishnan, Kaashoek, Morris, SOSP
+ *       2001). The quorum system of Sontag, Zhang, Phanishayee, Andersen and Karger (CoNEXT 2009) finds the same paths
+ *       with less traffic.
+ *   <li>Without relays, it models direct communication over the underlying network.
+ * </ul>
  */
 public final class FullMesh implements WiringPolicy {
     private final int mostRelays;

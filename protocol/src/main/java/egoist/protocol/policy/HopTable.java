@@ -6,11 +6,13 @@ import egoist.protocol.overlay.internal.MultiSourcePaths;
 import java.util.Arrays;
 
 /**
- * The full matrix of a peer's path lengths through each possible first hop, with local-search moves that minimise the
- * longest path. ({@link BestResponse} minimises the sum.) Memory and time are quadratic in the number of peers.
+ * Supports the policies that try to shorten a peer's longest path, {@link MinMaxBestResponse} and
+ * {@link VariableDegree}. It stores the length of the peer's best path to every destination through every possible
+ * first hop. From this table, it finds the best link to add, remove or replace. Memory and time are quadratic in the
+ * number of peers.
  *
- * <p>Shorter is better under both algebras: the length of a bandwidth is {@link PathAlgebra#MAX_WIDTH} minus that
- * bandwidth.
+ * <p>A smaller length is always better. If the metric is bandwidth, a path's length is therefore defined as
+ * {@link PathAlgebra#MAX_WIDTH} minus the path's bandwidth.
  */
 final class HopTable {
     private static final long UNREACHABLE = Long.MAX_VALUE / 2;

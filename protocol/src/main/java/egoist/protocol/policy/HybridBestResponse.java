@@ -8,8 +8,10 @@ import egoist.protocol.policy.search.internal.SwapSearch;
 import java.util.List;
 
 /**
- * HybridBR (EGOIST, CoNEXT 2008, section 3.3): some links are donated to bidirectional rings over the members in order of id, so
- * that the overlay remains connected under churn. The others are a best response given the donated ones.
+ * A neighbour selection policy that reserves some of a peer's links to keep the overlay connected while peers join and
+ * leave (HybridBR in EGOIST, CoNEXT 2008, section 3.3). The reserved links, called <em>donated</em> links, connect all
+ * peers in one or more bidirectional rings, in the order of their ids. The peer chooses its remaining links to minimise
+ * its own path costs, as in {@link BestResponse}.
  */
 public final class HybridBestResponse implements WiringPolicy, SeeksAllPaths {
     private final int donated;

@@ -7,10 +7,12 @@ import java.util.Comparator;
 import java.util.stream.IntStream;
 
 /**
- * Best response with a cap on in-links (the doubly constrained game of EGOIST, ToN 2011, section IV.B). No peer links
- * to one that already has nu = n^gamma in-links, rounded up and at least k. The paper adds a large penalty for such
- * links. This implementation excludes peers at the cap from the candidates, and readmits the least popular of them
- * only if too few candidates remain.
+ * A variant of {@link BestResponse}, the policy that minimises a peer's own path costs, that keeps any peer from
+ * attracting too many incoming links (EGOIST, ToN 2011, section IV.B). In an overlay of n peers that open k links each,
+ * the cap is n to the power of {@code gamma}, rounded up, and at least k.
+ *
+ * <p>The paper adds a large cost penalty for a link to a peer at the cap. This class instead excludes those peers from
+ * the possible neighbours. If fewer than k peers would remain, it takes the k peers with the fewest incoming links.
  */
 public final class InDegreeCap implements WiringPolicy {
     private final double gamma;

@@ -7,12 +7,14 @@ import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.internal.UnenforcedReads;
 
 /**
- * k-Closest: the k best direct links, that is, those with the least delay or load or the most bandwidth. They are
- * chosen again in each epoch, and change only when measurements change (EGOIST, CoNEXT 2008, sections 3.2 and 4.2).
+ * The baseline policy {@code k-closest}: a peer links to the k peers to which it has the best direct links, meaning the
+ * lowest delay, the lowest load or the highest bandwidth. The peer repeats the choice periodically, so its links change
+ * only when its measurements change (EGOIST, CoNEXT 2008, sections 3.2 and 4.2).
  *
- * <p>Ties follow the peer's own {@linkplain WiringProblem#tieOrder order}. If all its links cost the same, as under
- * the load metric, candidates are ranked by their best outgoing link. All peers then choose the least loaded
- * neighbours, as in the paper's figure.
+ * <p>With the load metric, all of a peer's links cost the same, namely its own load. Whenever all costs are equal, the
+ * other peers are ranked by their own best outgoing link instead. All peers then choose the least loaded neighbours, as
+ * in the paper. Remaining ties are broken in a
+ * {@linkplain WiringProblem#tieOrder fixed order that differs for each peer}.
  */
 @UnenforcedReads
 public final class KClosest implements WiringPolicy {

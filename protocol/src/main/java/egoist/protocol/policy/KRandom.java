@@ -7,8 +7,9 @@ import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 
 /**
- * k-Random: k random neighbours, chosen once. Only neighbours that left are replaced (EGOIST, CoNEXT 2008, sections 3.2 and 4.2:
- * "no re-wiring without churn").
+ * The baseline policy {@code k-random}: a peer links to k other peers that it picks at random, without regard to link
+ * costs. It keeps those links, and picks a new random neighbour only to replace one that has left the overlay (EGOIST,
+ * CoNEXT 2008, sections 3.2 and 4.2).
  */
 @UnenforcedReads
 public final class KRandom implements WiringPolicy {

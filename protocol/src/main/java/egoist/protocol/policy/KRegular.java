@@ -3,11 +3,14 @@ package egoist.protocol.policy;
 import egoist.protocol.overlay.Wiring;
 
 /**
- * k-Regular: the same pattern of offsets for every peer on the ring of ids, o_j = 1 + (j-1)(n-1)/(k+1) for j = 1..k (EGOIST,
- * CoNEXT 2008, section 3.2). The paper assumes that k+1 divides n-1. Otherwise offsets are rounded to the nearest peer, halves
- * up. Rounding down would give an offset of n/2 for n = 50 and k = 3 or 5, where two peers link to each other, and costs a fifth
- * more than in the paper. The first offset is 1, so the overlay always contains a ring. If the peer at an offset cannot be
- * linked, the next one that can takes its place.
+ * The baseline policy {@code k-regular}: the n peers are arranged in a ring by id, and every peer links to the peers at
+ * the same k offsets ahead of it. Offset j, for j from 1 to k, is {@code 1 + (j-1)(n-1)/(k+1)} (EGOIST, CoNEXT 2008,
+ * section 3.2). The first offset is 1, so the overlay is always connected. An unavailable peer is replaced by the next
+ * available one.
+ *
+ * <p>Fractional offsets, which the paper does not cover, are rounded to the nearest integer, halves up. Rounding down
+ * would give the offset n/2 for n = 50 and k = 3 or 5. Pairs of peers would then link to each other, and path costs
+ * would be a fifth higher than in the paper.
  */
 public final class KRegular implements WiringPolicy {
     @Override

@@ -13,12 +13,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Wraps a policy so that no peer opens a link to one that has reached a limit on its links, counting both directions.
- * Without a limit, well-placed peers would attract any number of links.
+ * Wraps a neighbour selection policy to limit the total number of links, outgoing and incoming, that any peer has.
+ * Without a limit, peers in central locations would attract any number of links. The wrapper removes the peers that
+ * have reached the limit from the possible new neighbours before the wrapped policy chooses. The policy parameters
+ * {@code most-links} and {@code in-links} set the limit.
  *
- * @param policy with one-way links or an {@link InLinkRule}, it cannot tell which peers are full, and the far end refuses
+ * @param policy the wrapped policy. If it has one-way links or an {@link InLinkRule}, the wrapper cannot tell which
+ *     peers are full, and a full peer refuses the request instead
  * @param mostLinks maximum number of links per peer, or {@link TwoWayLinks#ANY_LINKS}
- * @param inLinks maximum number of in-links per link that a peer opens; 0 for no limit
+ * @param inLinks maximum number of incoming links for each link that a peer opens; 0 for no limit
  * @hidden
  */
 @Internal

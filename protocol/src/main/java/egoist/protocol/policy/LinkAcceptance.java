@@ -4,7 +4,10 @@ import egoist.protocol.annotation.Internal;
 import java.util.Arrays;
 
 /**
- * The rules for overlays in which some peers {@linkplain WiringPolicy#acceptsLinks accept no links}.
+ * Helper methods for simulations in which some peers open links but
+ * {@linkplain WiringPolicy#acceptsLinks accept no incoming links}, like clients behind a firewall. The methods
+ * determine which peers can be chosen as neighbours, which peers can receive traffic at all, and which peers take part
+ * in the {@linkplain RingDonation ring of links that reconnects a partitioned overlay}.
  *
  * @hidden
  */

@@ -4,7 +4,12 @@ import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import java.util.List;
 
-/** The parameters that adapt best response to gossip overlays: two-way links, link limits and validation time. */
+/**
+ * Declares and applies the optional parameters that let the policy {@link BestResponse} run under the same conditions
+ * as the gossip overlays of blockchain networks. {@code links} makes links carry traffic in both directions.
+ * {@code most-links} and {@code in-links} limit the number of links per peer. {@code validation} adds the time that
+ * each peer needs to check a message before forwarding it.
+ */
 final class LinkRules {
     private static final Parameter LINKS = Parameter.choice(
             "links",

@@ -5,9 +5,12 @@ import egoist.protocol.policy.internal.SeeksAllPaths;
 import java.util.Arrays;
 
 /**
- * Best response for the worst target: minimises a peer's longest path instead of the sum of its paths (EGOIST, ToN
- * 2011, section VIII), by single swaps from the current wiring to a local optimum. On a tie, the smaller sum wins. It
- * computes the full matrix of path costs, so it is suitable for hundreds of peers.
+ * A neighbour selection policy that minimises the cost of a peer's longest path, whereas {@link BestResponse} minimises
+ * the sum of all its path costs (EGOIST, ToN 2011, section VIII). Starting from the current links, it replaces one link
+ * at a time until no replacement helps. If two choices have equally long longest paths, the smaller sum wins.
+ *
+ * <p>The policy computes the path cost to every peer through every possible neighbour, so it is practical only for up
+ * to hundreds of peers.
  */
 public final class MinMaxBestResponse implements WiringPolicy, SeeksAllPaths {
     @Override

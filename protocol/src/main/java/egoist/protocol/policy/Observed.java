@@ -9,9 +9,13 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the deciding peer of a {@link WiringProblem} has observed. Each method needs the {@linkplain Reads.Input input}
- * of the same name, and throws {@link IllegalStateException} if the policy has not declared it. A <em>partner</em> is
- * the peer at the other end of a link in either direction.
+ * Gives a neighbour selection policy access to what its peer has observed locally, such as its incoming links, the age
+ * of each link, the arrival times of messages and the current time. Get an instance from
+ * {@link WiringProblem#observed}.
+ *
+ * <p>The policy must first declare what it reads, in {@link WiringPolicy#reads}. For example, {@link #inLinks} needs
+ * {@link Reads.Input#IN_LINKS}, and throws {@link IllegalStateException} if the policy's declaration omits it. In the
+ * method names, a <em>partner</em> is any neighbour, whichever of the two peers opened the link.
  */
 public final class Observed {
     private final WiringProblem problem;

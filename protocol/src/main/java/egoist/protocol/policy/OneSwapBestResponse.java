@@ -6,8 +6,10 @@ import egoist.protocol.policy.search.internal.SwapSearch;
 import egoist.protocol.random.SplitMix64;
 
 /**
- * The local search of the original client: in each epoch, one random link is replaced by the best one, if that is a gain. Missing
- * links are added first.
+ * The neighbour selection policy of the original EGOIST client. Each time a peer reconsiders its links, it picks one
+ * link at random. It replaces that link with the link that most reduces the sum of its path costs, if any link does. A
+ * peer with too few links first adds the missing ones. {@link BestResponse} has the same objective, but keeps replacing
+ * links until no replacement helps.
  */
 public final class OneSwapBestResponse implements WiringPolicy, SeeksAllPaths {
     private static final int[] NONE = {};

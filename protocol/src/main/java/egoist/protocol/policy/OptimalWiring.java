@@ -9,9 +9,12 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * The optimal wiring, found by branch and bound over all sets of links. It serves to measure the quality of the local
- * search. If the wiring of {@link BestResponse} is optimal, that one is returned; otherwise the first optimum in order
- * of ids.
+ * A policy that finds the set of links with the lowest possible sum of path costs for one peer, by branch and bound
+ * over all sets. It shows how close the faster local search of {@link BestResponse} comes to the optimum, and is
+ * feasible only for small overlays.
+ *
+ * <p>If several sets are optimal, the policy returns the set that {@code BestResponse} found if that is one of them,
+ * and otherwise the first in the order of peer ids.
  */
 public final class OptimalWiring implements WiringPolicy {
     /**

@@ -2,7 +2,12 @@ package egoist.protocol.policy;
 
 import org.jspecify.annotations.Nullable;
 
-/** How much a peer cares about each target: the preference vector p_i of the game (EGOIST, ToN 2011, section II). */
+/**
+ * Assigns each destination a weight that says how important it is to a peer, for example because the peer sends most of
+ * its traffic there. A peer's cost is the weighted sum of its path costs, so the peer chooses links that favour
+ * destinations with high weights. The EGOIST paper (ToN 2011, section II) calls the weights of peer i its preference
+ * vector, p_i.
+ */
 public interface Preference {
     /** Maximum sum of one peer's weights. */
     long TOTAL = 1L << 30;

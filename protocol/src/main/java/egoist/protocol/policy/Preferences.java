@@ -5,7 +5,12 @@ import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
 import java.util.List;
 
-/** The registry of preference models. To add one, implement {@link Preference} and register it here. */
+/**
+ * Lists the built-in ways to {@linkplain Preference weight the destinations of a peer}, under the names that users
+ * write in a simulation scenario. {@code uniform} gives all destinations the same weight, {@code zipf} makes a few
+ * destinations very popular, and {@code file} reads the weights from a table. To add another way, implement
+ * {@link Preference} and register it here.
+ */
 public final class Preferences {
     private static final int MAX_SHUFFLE = 1_000_000_000;
 

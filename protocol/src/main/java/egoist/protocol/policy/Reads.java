@@ -5,9 +5,13 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * The inputs that a policy {@linkplain WiringPolicy#reads declares}. They select what a peer with a partial view must
- * find out, and whether a large game takes linear time. Every policy gets the members, the candidates, its own links
- * and its memory. Instances are immutable.
+ * The list of inputs that a neighbour selection policy needs, such as link costs or the links of other peers. A policy
+ * returns this list from {@link WiringPolicy#reads}, for example {@code Reads.of(Reads.Input.COSTS)}. Every policy also
+ * gets the known peers, the peers that it may link to, its current links and its saved state. Instances are immutable.
+ *
+ * <p>The list lets Egoist avoid needless work. A peer that knows only a sample of the overlay sends requests only for
+ * the listed inputs. A large simulation is also much faster if the policy needs no information about the whole overlay,
+ * because its time can then grow linearly with the number of peers.
  */
 public final class Reads {
     private static final int ABSENT = -1;

@@ -4,8 +4,9 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 
 /**
- * An overlay with the direction of every link reversed, which is kept from one decision to the next. Consecutive
- * decisions see nearly the same links, so only those that differ are reversed again. Not thread-safe.
+ * Caches a copy of the overlay graph in which every link points in the opposite direction. {@link BlockPaths} needs
+ * this graph to find the shortest paths from all peers to one peer in a single search. The overlay changes little
+ * between two calls, so each call updates only the links that have changed. Not thread-safe.
  */
 final class ReversedOverlay {
     /** If the links of more than one in so many peers differ, it is faster to reverse all links. */

@@ -4,10 +4,13 @@ import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 
 /**
- * The ring that keeps k-Random and k-Closest connected. If the overlay is not strongly connected, every peer replaces
- * its most expensive link with a link to its successor on the ring of ids (EGOIST, CoNEXT 2008, section 3.2, and ToN
- * 2011, footnote 1). The papers specify neither the donated link nor the order of the ring. On public PlanetLab data,
- * only a full ring by id with the most expensive link donated reproduces the published ratios.
+ * Reconnects the overlay under policies that can leave peers unreachable, such as {@link KRandom} and {@link KClosest}.
+ * If the overlay is not strongly connected, every peer replaces its most expensive link with a link to the next peer in
+ * the order of ids. These <em>donated</em> links form a ring through all peers (EGOIST, CoNEXT 2008, section 3.2, and
+ * ToN 2011, footnote 1).
+ *
+ * <p>The papers specify neither which link a peer gives up nor the order of the ring. On public PlanetLab measurements,
+ * only the rule used here reproduces the published cost ratios between the policies.
  */
 public final class RingDonation {
     private RingDonation() {}

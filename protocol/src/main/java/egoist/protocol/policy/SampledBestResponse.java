@@ -14,17 +14,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Best response among a sample of the peers (EGOIST, BUCS-TR-2007-013, section 5). The candidates are m random peers
- * or, with topology bias (BRtp), the best m of m' random peers. These are ranked by b_ij = |F(j)| / sum of d(i, u)
- * over u in F(j), where F(j) is the set of peers within r hops of candidate j, including j, and d(i, u) is the path
- * cost through j.
+ * A variant of {@link BestResponse}, the policy that minimises a peer's own path costs, that considers only a sample of
+ * m peers as new neighbours (EGOIST, BUCS-TR-2007-013, section 5). A new sample is drawn each time the peer chooses its
+ * links. The cost still counts the paths to all peers.
  *
- * <p>The paper leaves some details open. Here the current neighbours are always candidates, so that a good link is not
- * lost because the sample omits it. So are up to m peers that the neighbours do not reach, because otherwise no peer
- * might link to them. The cost counts all targets, not only the sample. Each epoch draws a new sample.
+ * <p>The sample is either uniformly random or <em>topology-biased</em> (BRtp in the paper). The biased variant draws a
+ * larger number of peers, m', and keeps the m that give short paths to many others. To rank a drawn peer j, it takes
+ * the set of peers within r hops of j, including j. The rank is the size of that set, divided by the sum of the path
+ * costs through j to the peers in the set.
  *
- * <p>Sampling does not make an epoch linear, because each candidate still needs a search of the whole overlay. In a
- * large game, these searches take nine tenths of a decision.
+ * <p>This class adds two kinds of peer to the sample, which the paper does not specify. It adds the current neighbours,
+ * so that a good link is not lost merely because it was not drawn. It also adds up to m peers that are currently
+ * unreachable, because otherwise no peer might ever link to them.
+ *
+ * <p>Sampling does not make the time of a choice independent of the overlay's size, because each sampled peer still
+ * needs a shortest-path search of the whole overlay. In a large simulation, these searches take nine tenths of the time
+ * of a choice.
  */
 public final class SampledBestResponse implements WiringPolicy, CompactReader, SeeksAllPaths {
     static final int MAX_DRAWN = 100_000;

@@ -8,12 +8,13 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * Minimises the total cost of all peers, C(S) in EGOIST (ToN 2011, section II), instead of the peer's own cost, by
- * single swaps from the current wiring to a local optimum. No paper uses it as a policy. It serves to measure the cost
- * of selfishness: a game of such peers ends when no single swap lowers the social cost.
+ * An altruistic neighbour selection policy: a peer picks the links that minimise the total path cost of all peers,
+ * called the <em>social cost</em> (EGOIST, ToN 2011, section II). No paper uses this policy. Comparing it with the
+ * selfish {@link BestResponse} shows how much the overlay loses through selfishness.
  *
- * <p>Ties go to the smallest id of the entering peer, then of the leaving peer. All pairs of peers have the same
- * weight, regardless of preferences.
+ * <p>Starting from the current links, the policy replaces one link at a time until no replacement lowers the social
+ * cost. Ties go to the smallest id of the new neighbour, then of the replaced neighbour. All pairs of peers count
+ * equally, even if {@linkplain Preference weights for destinations} are configured.
  */
 public final class SocialBestResponse implements WiringPolicy, SeeksAllPaths {
     /** Maximum number of peers for which sums over all pairs fit 64 bits. */

@@ -5,14 +5,14 @@ import egoist.protocol.overlay.internal.MultiSourcePaths;
 import java.util.Arrays;
 
 /**
- * Computes how much the links of one peer (self) shorten the paths of all peers together. A path either stays as it is
- * in the residual graph, or leads to self and continues over one of self's links. The total gain for a target thus
- * depends only on the distance from self to that target. It is a piecewise linear function of that distance, evaluated
- * by binary search without another path search.
+ * Computes how much one peer's links shorten the paths between all pairs of peers, for the altruistic policy
+ * {@link SocialBestResponse}. Any path either avoids those links, or leads to the peer and continues over one of them.
+ * The total saving for a destination therefore depends only on the peer's own distance to that destination. This
+ * dependence is a piecewise linear function, which a binary search evaluates without another shortest-path search.
  *
- * <p>Shorter is better under both algebras: the length of a bandwidth is {@link PathAlgebra#MAX_WIDTH} minus that
- * bandwidth. All pairs have the same weight, because other peers' preferences are unknown. Memory and time are
- * quadratic in the number of peers.
+ * <p>Bandwidths are converted to distances by subtracting them from {@link PathAlgebra#MAX_WIDTH}. All pairs count
+ * equally, because a peer does not know which destinations matter to other peers. Memory and time are quadratic in the
+ * number of peers.
  */
 final class SocialTable {
     /**

@@ -1,6 +1,10 @@
 package egoist.protocol.policy;
 
-/** The order in which a local search tries swaps. */
+/**
+ * Selects how the local search of {@link BestResponse} picks its next step. Each step, called a <em>swap</em>, replaces
+ * one of a peer's links with a link to another peer. The search can compare all possible new neighbours for each swap,
+ * or only those in one range of peer ids at a time, which is faster if many swaps are needed.
+ */
 public enum SwapOrder {
     /** Always makes the best of all swaps (steepest descent). */
     STEEPEST,

@@ -5,7 +5,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Preferences read from a table in which row i holds peer i's weight for each peer j. */
+/**
+ * Takes from a user's table the {@linkplain Preference weights} that say how important each destination is to each
+ * peer, for example from a measured traffic matrix. The number in row i and column j is the weight that peer i gives to
+ * its path to peer j. A table with a single row applies to all peers.
+ */
 public final class TablePreference implements Preference {
     private static final double SCALE = TOTAL / 2.0;
 

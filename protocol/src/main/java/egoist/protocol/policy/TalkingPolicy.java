@@ -5,12 +5,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A policy that exchanges <em>letters</em> with the policies of other peers, as gossip protocols do. It sends them with
- * {@link WiringProblem#tell}, and sets timers with {@link WiringProblem#tellSelf}.
+ * A neighbour selection policy that exchanges its own messages with the same policy on other peers. Implement this
+ * interface to model a gossip protocol. The policy sends such a message, called a <em>letter</em>, with
+ * {@link WiringProblem#tell}, handles it in {@link #receive}, and sets timers with {@link WiringProblem#tellSelf}.
  *
- * <p>A peer's calls run one at a time, and each gets the memory of the one before. Ids last, so the policy may link to, write to and
- * name any peer that it has heard of, even one that is no candidate of the present problem. If that peer has left, the link fails
- * and the letter is lost.
+ * <p>On each peer, calls of the policy run one at a time, and each call gets the {@linkplain Memory state} that the
+ * previous call returned. Peer ids remain valid between calls. The policy may therefore link to, send to or mention any
+ * peer that it has learned of, even one that the current input does not list. If that peer has left, the link fails or
+ * the letter is lost.
  */
 public interface TalkingPolicy extends WiringPolicy {
     /** The links that the peer is to have from now on, and the memory for its next call. */

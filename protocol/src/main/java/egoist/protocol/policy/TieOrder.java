@@ -6,7 +6,11 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.function.IntToLongFunction;
 
-/** The order in which a peer prefers equally good candidates; see {@link WiringProblem#tieOrder}. */
+/**
+ * Breaks ties when several possible neighbours are equally good. Each peer ranks the others in its own fixed
+ * pseudo-random order. If all peers broke ties in the same order, for example by id, they would all link to the same
+ * few neighbours. Policies use this order through {@link WiringProblem#tieOrder}.
+ */
 final class TieOrder {
     private TieOrder() {}
 

@@ -5,8 +5,9 @@ import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 
 /**
- * Helpers for policies whose links carry traffic in both directions. A peer can then send over its in-links, and they
- * count towards its number of links.
+ * Helper methods for neighbour selection policies whose links carry traffic in both directions. Under such a policy, a
+ * peer can also send over the links that other peers opened to it, and those links count towards its limit on links.
+ * The methods find the peers that already link to a given peer, and exclude the peers that have reached the limit.
  *
  * @hidden
  */

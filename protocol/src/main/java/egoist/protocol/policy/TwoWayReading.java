@@ -4,12 +4,16 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 
 /**
- * What the links of a {@link WiringProblemBuilder} mean to a two-way policy, if the user has not said how they are used. A
- * released record cannot get more components, so this travels in the place of the problem's memory.
+ * Lets one input built by {@link WiringProblemBuilder} serve both policies with one-way links and policies with
+ * bidirectional links. The builder does not know which kind of policy will be used. It therefore builds the input for
+ * one-way links, and attaches this record with the bidirectional version of the same links.
+ *
+ * <p>The record is stored in the {@code memory} field of {@link WiringProblem} and wraps the field's real value,
+ * because adding a field to that public record would break existing programs.
  *
  * @param carrying all links in both directions
- * @param opened the links that the deciding peer has opened
- * @param own the policy's memory
+ * @param opened the links that the choosing peer has opened
+ * @param own the real value of the field, which is the policy's saved state
  */
 record TwoWayReading(Overlay carrying, Wiring opened, Memory own) implements Memory {
     /** Returns a problem's memory component without any reading. */

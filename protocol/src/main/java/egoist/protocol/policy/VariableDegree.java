@@ -5,13 +5,18 @@ import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 
 /**
- * Uses only as many links as are needed to meet a target path length (PhD thesis, section 2.7, Algorithm 1). If the
- * peer's longest path exceeds the target, it makes the best swap, and adds the best link if that is not enough.
- * Otherwise it drops the link whose loss costs least, provided that the target is still met, directly or after one
- * swap. It takes one such step per decision and never has more than k links.
+ * A neighbour selection policy that uses as few links as it can, up to k, while keeping all of a peer's paths below a
+ * target length (Smaragdakis's PhD thesis, section 2.7, Algorithm 1). Each call takes one step:
  *
- * <p>The thesis leaves some details open. Here a newcomer starts with one link, and a peer links to all others if
- * there are at most k of them, as under every policy.
+ * <ul>
+ *   <li>If the longest path exceeds the target, the peer makes the best replacement of one link. If that is not enough,
+ *       it also adds a link.
+ *   <li>Otherwise, the peer drops its least useful link, provided that the target is still met, possibly after
+ *       replacing one other link.
+ * </ul>
+ *
+ * <p>Two details are not from the thesis: a new peer starts with one link, and a peer links to all others if there are
+ * at most k.
  */
 public final class VariableDegree implements WiringPolicy {
     private final long targetMicros;

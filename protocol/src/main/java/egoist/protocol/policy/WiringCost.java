@@ -5,12 +5,16 @@ import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
 
 /**
- * The cost of a wiring for its owner (C_i in EGOIST, CoNEXT 2008, section 2). Costs are compared first by the weight
- * of the unreachable targets, then by the weighted sum of path costs to the others. This order makes a penalty
- * constant for unreachable targets unnecessary.
+ * The cost that one peer has with a given set of links, which the policy {@link BestResponse} minimises (EGOIST, CoNEXT
+ * 2008, section 2). Use it to compare two choices of links. The cost has two parts: the total weight of the
+ * destinations that the peer cannot reach, and the weighted sum of its path costs to the other destinations. By
+ * default, each destination has the weight 1.
  *
- * @param unreachable total weight of the unreachable targets; less is better
- * @param sum sum of weight times path cost over the reachable targets; less is better for
+ * <p>The second part is compared only if the first part is equal, so no penalty value is needed for unreachable
+ * destinations.
+ *
+ * @param unreachable total weight of the unreachable destinations; less is better
+ * @param sum sum of weight times path cost over the reachable destinations; less is better for
  *     {@link PathAlgebra#ADDITIVE}, more for {@link PathAlgebra#BOTTLENECK}
  */
 public record WiringCost(long unreachable, long sum) {

@@ -12,7 +12,14 @@ import egoist.protocol.policy.rival.RivalPolicies;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The wiring policies by name. A new entry is held to its {@link WiringPolicy#reads declaration}. */
+/**
+ * The registry of the built-in neighbour selection policies, under the names that users write in configuration files,
+ * such as {@code best-response} or {@code k-random}. Each entry has a description, the policy's parameters and a
+ * factory. To add a built-in policy, register it here.
+ *
+ * <p>If a newly registered policy lists its inputs in {@link WiringPolicy#reads}, the registry wraps the policy so that
+ * reading any other input throws an exception.
+ */
 public final class WiringPolicies {
     private static final List<Parameter> SEARCH = and(
             Parameter.integer(

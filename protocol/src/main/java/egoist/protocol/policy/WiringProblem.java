@@ -12,24 +12,29 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that a peer knows when it chooses its out-neighbours. Policies must not modify it, and its creator must
- * not modify the arrays until the policy has returned. {@code WiringProblemBuilder} creates one from a matrix of
- * delays, and checks its input, which the constructors do not.
+ * The input of a {@linkplain WiringPolicy neighbour selection policy}: everything that one peer knows when it chooses
+ * its links. This includes the other peers, the cost of a direct link to each of them, the links that they have, and
+ * the peer's own current links. A policy must not modify the input, and its creator must not modify the arrays until
+ * the policy has returned.
  *
- * @param self the deciding peer
+ * <p>To call a policy from your own program or test, create the input with {@link WiringProblemBuilder}, which takes a
+ * matrix of delays. The builder validates its arguments, whereas the constructors of this record do not.
+ *
+ * @param self the peer that chooses its links
  * @param degree k, the number of links it may have; at least 1
  * @param algebra how link costs combine along a path
  * @param overlay the links of all peers as known to self. It may contain self's own links, which a policy must ignore;
  *     the rest is the <em>residual graph</em>
  * @param linkCosts for each peer id, the cost of a direct link from self, 0 to {@link PathAlgebra#MAX_LINK_COST}, or
  *     {@link PathAlgebra#NO_LINK} if no link is possible (self, non-members and unmeasured peers)
- * @param members ids of the members, including self, ascending; these are the targets whose paths make up the cost
- * @param ring the same ids in ring order, which is the same for all peers
+ * @param members ids of the members, including self, ascending; these are the destinations (<em>targets</em>) whose
+ *     paths make up the cost
+ * @param ring the same ids in a circular order on which all peers agree
  * @param weights for each peer id, its weight as a target (p_ij in the paper, as integers that sum to at most 2^30);
  *     null if all are 1
  * @param candidates ids that self may link to, ascending; null for every member with a link cost
- * @param current self's current wiring
- * @param seed the seed for any random numbers that the policy needs, so that the same problem has the same answer
+ * @param current self's current links
+ * @param seed the seed for any random numbers that the policy needs, so that the same input gives the same result
  * @param memory what the policy remembered from earlier decisions
  * @param ties the seed of {@link #tieOrder}; the same in all decisions of one peer
  */

@@ -15,15 +15,17 @@ import org.jgrapht.Graphs;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a {@link WiringProblem} from a matrix of delays, whose rows are the peers 0 to n - 1.
+ * Builds the input of a neighbour selection policy, a {@link WiringProblem}, from a matrix of delays. Use it to call a
+ * policy from your own program or test, without the simulator. The rows and columns of the matrix are the peers
+ * 0 to n - 1. This example chooses two neighbours for peer 0, given a graph of the existing links:
  *
  * <pre>{@code
  * WiringProblem problem = new WiringProblemBuilder(delaysMillis).links(graph).self(0).degree(2).build();
  * Wiring neighbours = new BestResponse().choose(problem);
  * }</pre>
  *
- * <p>Each method copies its argument, or throws an {@link IllegalArgumentException} that names it. One builder can
- * build the problems of all peers in turn. It is not thread-safe.
+ * <p>Each method copies its argument, and throws an {@link IllegalArgumentException} that names the argument if it is
+ * invalid. One builder can be reused to build the input for each peer in turn. It is not thread-safe.
  */
 public final class WiringProblemBuilder {
     private static final int DEFAULT_DEGREE = 5;

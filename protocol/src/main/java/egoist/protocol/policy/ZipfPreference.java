@@ -5,8 +5,10 @@ import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 
 /**
- * Preferences that follow Zipf's law: the popularity q_r of the peer of rank r is proportional to 1 / r^alpha, and
- * p_ij = q_j / (1 - q_i) (EGOIST, ToN 2011, section IV). Peers are ranked by id or in a seeded random order.
+ * Models traffic in which a few destinations are much more popular than the rest, by giving them
+ * {@linkplain Preference weights} that follow Zipf's law (EGOIST, ToN 2011, section IV). The peers are ranked by id or
+ * in a seeded random order. The peer of rank r has a popularity proportional to {@code 1 / r^alpha}. Each peer weights
+ * a destination by that destination's share of the total popularity of all peers other than itself.
  */
 public final class ZipfPreference implements Preference {
     private static final int TABLE = 4096;
