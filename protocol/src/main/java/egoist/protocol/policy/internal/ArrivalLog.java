@@ -6,7 +6,11 @@ import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.OptionalLong;
 
-/** When the copies of the latest messages arrived from each partner; the source of {@link Arrivals}. */
+/**
+ * Records when each neighbour delivered its copy of the last 200 broadcast messages to this peer. Policies that keep
+ * the neighbours which deliver fastest need these times. When the peer next chooses its links, the log passes the
+ * messages that the policy has not yet seen to the policy, as {@link Arrivals}.
+ */
 public final class ArrivalLog {
     /** The number of messages that are remembered. */
     private static final int MESSAGES = 200;

@@ -1,14 +1,17 @@
 package egoist.protocol.policy.internal;
 
+import egoist.protocol.policy.Deliveries;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 
 /**
- * The times at which real messages arrived through each partner. With them, a policy's deliveries are not estimated from
- * link state.
+ * The measured times at which broadcast messages reached a peer through each of its neighbours, for policies that keep
+ * the neighbours which deliver fastest. Each time is relative to the first copy of the same message. If a policy's
+ * input includes this record, {@link Deliveries} reports these measurements. Otherwise it estimates the times from the
+ * link costs.
  *
- * @param peers the partners, in any order
- * @param lateness for each message, oldest first, and each partner: the microseconds since the first copy, or
+ * @param peers the neighbours, in any order
+ * @param lateness for each message, oldest first, and each neighbour: the microseconds since the first copy, or
  *     {@link #NEVER}
  */
 public record Arrivals(int[] peers, int[][] lateness) {

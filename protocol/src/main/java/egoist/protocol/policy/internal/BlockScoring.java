@@ -3,8 +3,10 @@ package egoist.protocol.policy.internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A policy that scores its neighbours by the blocks that they deliver first. A large game floods each block once for
- * all peers whose policies are equal, and gives them the counts as {@link Observations#firsts}.
+ * Speeds up large simulations of a policy that scores each neighbour by how many flooded blocks (the messages of a
+ * blockchain) it delivers first. Normally, each peer computes the arrival times of the blocks for itself. If the policy
+ * implements this interface, the simulator's mode {@code game} can instead flood each block once for all peers that use
+ * the same policy. It passes each peer the counts for its neighbours in {@link Observations#firsts}.
  */
 public interface BlockScoring {
     /** Returns the number of blocks in an epoch. */

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Gives the peers that follow a policy a budget for their control traffic. Only peers with partial views can keep one.
+ * Wraps a neighbour selection policy to attach a limit on each peer's control traffic, such as pings, which users set
+ * with the parameter {@code budget-kbps}. The wrapper only carries the number, and the peer enforces it. Only simulated
+ * peers that know just a sample of the other peers ({@code view: partial}) support this limit.
  *
  * @param kbps the traffic that a peer may send on average, in kbit/s
  */

@@ -1,10 +1,16 @@
 package egoist.protocol.policy.internal;
 
+import egoist.protocol.policy.TalkingPolicy;
+import egoist.protocol.policy.WiringProblem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a problem that only a talking policy gets. A problem with a letter stands for a call of {@code receive}, so that
- * call passes through the same wrappers, threads and journals as any decision.
+ * The extra input for one call of a {@link TalkingPolicy}, a policy that exchanges its own messages (<em>letters</em>)
+ * with other peers. It holds the message that has arrived, if any, and the number of messages and timers that the call
+ * may create.
+ *
+ * <p>The arrived message is made part of the policy's ordinary input, a {@link WiringProblem}. Handling a message
+ * therefore passes through the same wrappers, threads and logging as a periodic choice of links.
  *
  * @param ids one more than the greatest id that the peer has heard of
  * @param allowance the number of letters that this call may send

@@ -10,10 +10,13 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one call of a policy.
+ * Everything that one call of a neighbour selection policy produces: the chosen links, the state to keep for the next
+ * call, and any statistics that the policy reported. For a {@link TalkingPolicy}, it also holds the messages to send
+ * and the timers to set. The simulator and the node run every policy through {@link #of}, and apply the result
+ * afterwards.
  *
  * @param memory null if the policy computes it separately, in {@link WiringPolicy#remember}
- * @param letters the letters to send, in order
+ * @param letters the messages to send to the policies of other peers, in order
  */
 public record Decision(
         Wiring links, @Nullable Memory memory, List<Mail> letters, List<DelayedLetter> timers, List<Recorded> records) {

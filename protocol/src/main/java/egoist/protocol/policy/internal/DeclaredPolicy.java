@@ -17,10 +17,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a policy that declares its inputs with {@link WiringPolicy#reads}. The wrapper hides all other inputs from it, and derives
- * methods such as {@link #observesDeliveries} and {@link #choosesFirstLinks} from the declaration, so that the policy need not have them.
+ * Wraps a neighbour selection policy that lists its inputs in {@link WiringPolicy#reads}, and enforces that list. If
+ * the policy tries to read any other input, it gets an exception. The wrapper also derives the results of methods such
+ * as {@link #observesDeliveries} and {@link #choosesFirstLinks} from the list, so the policy's author need not override
+ * them.
  *
- * @param weighted whether the sources of assumed messages are drawn by their weights
+ * @param weighted whether, when delivery times are estimated, the publishing peers are drawn by their weights instead
+ *     of uniformly
  */
 public record DeclaredPolicy(WiringPolicy policy, boolean weighted, RunFacts run) implements ForwardingPolicy {
     /** The number of links for which the declaration is read when none is given. Only counts may depend on it. */

@@ -1,11 +1,15 @@
 package egoist.protocol.policy.internal;
 
+import egoist.protocol.policy.TalkingPolicy;
 import java.util.function.IntUnaryOperator;
 
 /**
- * A timer that a call has set: a letter from a peer to itself.
+ * A request to set a timer, made by a {@link TalkingPolicy}, a policy that exchanges its own messages
+ * (<em>letters</em>) with other peers. A timer is represented as a message that the peer sends to itself, and that is
+ * delivered to the policy after the given delay.
  *
- * @param afterMicros the delay on the driver's clock, and so after any speed-up
+ * @param afterMicros the delay on the clock of the simulator or node; in a simulation that shortens all periods, it is
+ *     already shortened
  */
 public record DelayedLetter(long afterMicros, Mail mail) {
     DelayedLetter renumbered(IntUnaryOperator ids) {

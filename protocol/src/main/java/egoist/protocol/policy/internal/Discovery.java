@@ -4,16 +4,19 @@ import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
 
 /**
- * What a peer with a partial view must find out before its policy decides. The peer sends no other requests.
+ * Specifies what a peer must measure or request from other peers before it runs its neighbour selection policy. It
+ * applies to peers that know only a sample of the overlay ({@code view: partial}) and therefore have no link-state
+ * database. {@link #of} derives the specification from the {@linkplain Reads inputs that the policy declares}. The peer
+ * requests nothing else, so a simple policy causes little traffic.
  *
- * @param measures whether the policy reads link costs. If not, all peers of the view are candidates, at equal costs
- * @param sampled the number of random peers measured in each epoch
+ * @param measures whether the policy reads link costs. If not, all peers in the sample are candidates, at equal costs
+ * @param sampled the number of random peers measured before each periodic choice of links
  * @param kept the number of the nearest peers found so far that the peer remembers
  * @param foremost the number of those among which it picks one to exchange these lists with; 0 for no exchange
  * @param close if positive, the policy links to this many nearest peers and draws its other links at random. The other
  *     remembered peers are then no candidates, because they would bias that draw
  * @param links whether the policy reads the links of other peers
- * @param deliveries whether the policy scores deliveries
+ * @param deliveries whether the policy scores neighbours by the arrival times of messages
  */
 public record Discovery(
         boolean measures, int sampled, int kept, int foremost, int close, boolean links, boolean deliveries) {

@@ -12,8 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The parameters that the entry of every policy accepts, so that policies can be compared under equal limits. An entry
- * that has a parameter of the same name keeps its own, with its own default.
+ * Adds a common set of parameters to every registered neighbour selection policy, so that users can compare policies
+ * under equal conditions. The parameters limit the links per peer ({@code most-links}, {@code in-links}) and the
+ * control traffic ({@code budget-kbps}), and control whether extra links reconnect a partitioned overlay
+ * ({@code ring}). If a policy already has a parameter with one of these names, it keeps that parameter and its default.
  */
 public final class EntryLimits {
     /** Turns the ring on or off. */

@@ -4,7 +4,11 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import org.jspecify.annotations.Nullable;
 
-/** A policy whose links are given in advance. Its peers open no others, not even at the start or when they have lost them all. */
+/**
+ * Implemented by a policy that does not choose links but takes them from a predefined topology, such as one read from a
+ * file. Ordinarily, a peer opens random links when it joins or has lost all its neighbours. If its policy implements
+ * this interface, the peer never opens any link other than the predefined ones.
+ */
 public interface FixedLinks {
     /** Returns the links that a peer owns, whether or not their far ends are present. */
     Wiring linksOf(int peer);

@@ -13,8 +13,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base of all wrappers. It forwards every method to the wrapped policy, so a wrapper overrides only what it
- * changes. It is an interface because a wrapper may be a record.
+ * The base type for decorators of a {@linkplain WiringPolicy neighbour selection policy}, such as one that adds a limit
+ * on links. Every method delegates to the wrapped policy, so a decorator overrides only the methods that it changes.
+ * This type is an interface and not an abstract class, so that a decorator can be a Java record.
  */
 public interface ForwardingPolicy extends WiringPolicy, Decision.Maker {
     /** Returns the wrapped policy. */

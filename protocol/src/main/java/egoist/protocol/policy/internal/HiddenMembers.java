@@ -3,8 +3,15 @@ package egoist.protocol.policy.internal;
 import egoist.protocol.policy.WiringPolicy;
 
 /**
- * Decides whether a policy may leave hidden members without links. They can link only with open members, whose links
- * are limited. The degree is the number of links that a member opens. A deployment and the advice to make one follow this same rule.
+ * Checks whether a neighbour selection policy could leave some nodes behind a NAT or firewall without links. Those
+ * nodes can link only with nodes that accept incoming connections, and each accepting node has a limited number of
+ * links. The check compares the number of nodes of each kind with that limit.
+ *
+ * <p>The node's {@code deploy} command and the simulator's advice on which policy to deploy both use this check, so
+ * they always agree.
+ *
+ * @param hidden the number of nodes behind a NAT or firewall
+ * @param open the number of nodes that accept incoming connections
  */
 public record HiddenMembers(int hidden, int open) {
     /** Returns whether the open members have too few one-way links to lead to every hidden one. */

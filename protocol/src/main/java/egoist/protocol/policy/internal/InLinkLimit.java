@@ -4,13 +4,18 @@ import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 
 /**
- * The number of in-links that a peer with {@code degree} links of its own accepts. Each driver has its method, because they differ:
+ * Computes how many incoming links a peer accepts under a given policy. The basic limit is the policy's maximum for all
+ * links, {@link WiringPolicy#mostLinks}, minus the links that the peer opens itself. There is one method for each way
+ * of running peers:
  *
  * <ul>
- *   <li>A game allows exactly what {@link WiringPolicy#mostLinks} leaves, and ignores {@link WiringPolicy#mostInLinks}.
- *   <li>With partial views, {@code mostInLinks} takes precedence.
- *   <li>With full views it does too, and otherwise a peer accepts at least one link more than it opens, unless groups differ.
- *       A {@link SoftLimit} does not count.
+ *   <li>{@link #inGame} is for the simulator's mode {@code game}, in which peers exchange no messages. It returns the
+ *       basic limit.
+ *   <li>{@link #withPartialView} is for peers that know only a sample of the others. It returns
+ *       {@link WiringPolicy#mostInLinks} if the policy sets it, and otherwise the basic limit.
+ *   <li>{@link #withFullView} is for peers that know all others. It also returns {@code mostInLinks} if that is set.
+ *       Otherwise it returns the basic limit, ignoring a {@link SoftLimit}, but at least one more than the peer opens.
+ *       If groups of peers follow different policies, the simulator enforces the basic limit in addition.
  * </ul>
  */
 public final class InLinkLimit {

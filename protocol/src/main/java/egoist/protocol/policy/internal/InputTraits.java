@@ -1,12 +1,14 @@
 package egoist.protocol.policy.internal;
 
+import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Says where one of a policy's inputs comes from, and how the line protocol writes it. The drivers and the Python code all
- * rely on these traits, so that none needs its own list of inputs.
+ * Describes one of the {@linkplain Reads.Input inputs that a neighbour selection policy can request}: where the peer
+ * gets the data, and how the data is encoded in the JSON lines that are sent to a policy written as a script. The
+ * simulator, the node and the Python support all use these descriptions, so none of them needs its own list of inputs.
  */
 public record InputTraits(Source source, Format format) {
     /** Where an input comes from. */

@@ -5,8 +5,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The changes of a peer's behaviour since journals exist. A journal starts with one line for each rule that its peer
- * followed, in this order. A replay turns the other rules off with {@link WithoutRules}. A new rule goes at the end.
+ * Lists the changes to the peer's behaviour that would make a log from an earlier release replay differently. A
+ * <em>journal</em> is a log of all inputs of one peer, which can be replayed to reproduce the peer's decisions exactly.
+ * Each constant stands for one change.
+ *
+ * <p>A journal begins with one line for each change that the recording peer already had, in the order of the constants.
+ * During a replay, {@link WithoutRules} turns off the changes that the journal does not list. Add new constants at the
+ * end.
  */
 public enum JournalRule {
     /** The peer breaks ties between equal links in its own order, not by id. Journals of commit 915b121 lack it. */

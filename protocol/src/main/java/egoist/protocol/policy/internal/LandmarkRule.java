@@ -1,8 +1,10 @@
 package egoist.protocol.policy.internal;
 
 /**
- * A policy that judges candidates by their distances to a few landmarks. A game computes those distances once in each
- * epoch for all peers whose rules are equal, instead of once for each decision.
+ * The parameters of a policy that rates possible neighbours by their distances to a few reference peers, called
+ * <em>landmarks</em>, instead of to all peers. The policy {@code bounded-best-response} works this way. The simulator's
+ * mode {@code game} recognises such a policy by this interface. It then computes the distances to the landmarks once
+ * per round for all peers with the same parameters, instead of once for each peer.
  */
 public interface LandmarkRule {
     /** Returns the number of peers whose distances stand for the distances to all peers. */

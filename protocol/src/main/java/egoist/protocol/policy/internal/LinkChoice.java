@@ -6,9 +6,12 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 
 /**
- * The search space of one decision: the fixed links, the starting links and the candidates.
+ * Describes the options of a search for one peer's best links: the links that must stay, the current links from which
+ * the search starts, the peers that may become neighbours, and the number of links to choose. {@link #of} extracts
+ * these values from the policy's input, a {@link WiringProblem}.
  *
- * @param fixed peers whose links must stay (donated links), ascending; at most the problem's degree
+ * @param fixed peers whose links must stay, such as those that keep the overlay connected, ascending; at most as many
+ *     as the peer may have links
  * @param start current neighbours that may be kept, ascending, excluding the fixed ones; there may be more than
  *     {@code free}
  * @param enterable candidates, ascending, including {@code start} but not the fixed ones

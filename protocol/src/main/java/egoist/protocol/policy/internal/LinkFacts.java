@@ -1,5 +1,6 @@
 package egoist.protocol.policy.internal;
 
+import egoist.protocol.policy.Observed;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.Arrays;
@@ -8,9 +9,12 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of a peer's own links and clock, which a driver takes only for a policy that reads them.
+ * A snapshot of what a peer knows locally about its own links: who its neighbours are, which of them opened a link to
+ * it, and each link's cost and age. The snapshot also has the current time. A neighbour selection policy reads these
+ * values through {@link Observed}. To save time, the simulator or node takes the snapshot only for policies that need
+ * it.
  *
- * @param room the number of further in-links that the peer accepts
+ * @param room the number of further incoming links that the peer accepts
  * @param members ascending by id; null if the ids are global, and the peer has known all members since time 0
  */
 public record LinkFacts(long nowMicros, int room, Partner[] partners, Member @Nullable [] members) {

@@ -1,8 +1,13 @@
 package egoist.protocol.policy.internal;
 
 /**
- * Tracks for how long a peer has lacked a link. A decision that only fills a gap gets no deliveries, because they are saved for the
- * end of the epoch. If the gap lasts, the policy would never get any.
+ * Detects that a peer has had fewer links than it should for a whole period between two regular choices of links (an
+ * <em>epoch</em>).
+ *
+ * <p>This matters for policies that score neighbours by the arrival times of messages. While a link is missing, the
+ * policy is called only to add a link, and the arrival times are saved for its next regular choice. A peer that can
+ * never get all its links would thus never score its neighbours. Once a link has been missing for a whole epoch, the
+ * policy therefore gets the arrival times anyway.
  */
 public final class LinkGap {
     /** Whether the peer has had all its links at some time in this epoch, and in the last one. */

@@ -1,13 +1,16 @@
 package egoist.protocol.policy.internal;
 
 import egoist.protocol.message.Letter;
+import egoist.protocol.policy.TalkingPolicy;
 import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
 
 /**
- * A letter and the peer at the other end.
+ * A message between the policies of two peers (a {@link Letter}), together with the id of the other peer. For an
+ * outgoing message, that peer is the receiver, and for an incoming message it is the sender. Only a
+ * {@link TalkingPolicy} sends and receives such messages.
  *
- * @param peer the receiver of a letter that a policy sends, or the sender of one that it receives
+ * @param peer the receiver of an outgoing message, or the sender of an incoming one
  */
 public record Mail(int peer, Letter letter) {
     Mail renumbered(IntUnaryOperator ids) {

@@ -2,6 +2,7 @@ package egoist.protocol.policy.internal;
 
 import egoist.protocol.message.Letter;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.TalkingPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -14,11 +15,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the rules of letters for one peer, whether its view is full or partial: when its policy is called, what a call may send,
- * and which letters wait while another call runs.
+ * Schedules the calls of one peer's {@link TalkingPolicy}, a policy that exchanges its own messages (<em>letters</em>)
+ * with other peers. It queues the messages that arrive while the policy is busy, keeps the policy's timers, and limits
+ * how many messages the policy may send.
  *
- * <p>Each decision of a talking policy is a round of its protocol. The peer therefore decides once after joining and once in each
- * epoch, and not whenever a link is missing. Otherwise a protocol would gossip faster under churn than its author has specified.
+ * <p>It also allows the policy's {@code decide} method to run only once after the peer joins and then once per period.
+ * Other policies are also run whenever a link is lost. For a gossip protocol, each such call would be an extra round,
+ * so the protocol would gossip faster than its author specified whenever peers come and go.
  */
 public final class Mailbox {
     private static final int MAX_WAITING = 2 * Talk.BURST;

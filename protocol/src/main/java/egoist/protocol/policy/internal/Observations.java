@@ -1,22 +1,29 @@
 package egoist.protocol.policy.internal;
 
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Observed;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
+import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a driver adds to a problem, for {@link egoist.protocol.policy.Observed}. A released record cannot get more
- * components, so this travels in the place of the memory, and {@code WiringProblem.memory} returns {@code own}.
+ * Carries the optional inputs of a neighbour selection policy, such as the ages of links or the arrival times of
+ * messages. The simulator or node fills in this record, and the policy reads it through {@link Observed}.
+ *
+ * <p>The record is stored in the {@code memory} field of the policy's input, {@link WiringProblem}, because adding a
+ * field to that public record would break existing programs. The field's real value, the policy's saved state, is kept
+ * in {@code own}, and {@link WiringProblem#memory} returns only that value.
  *
  * @param own the memory that the policy returned last
  * @param arrivals null if deliveries are to be estimated from the links
- * @param view the near peers that a peer with a partial view has found
- * @param firsts the result of flooding messages once for all peers of a large game
+ * @param view the nearby peers found by a peer that knows only a sample of the overlay
+ * @param firsts how many messages each neighbour delivered first, if the simulator has computed that for all peers at
+ *     once
  * @param linkCounts by id, the number of links that a member has reported, or -1; null if the overlay has all links
  * @param access null if the policy may read everything
- * @param call null unless the policy talks
+ * @param call null unless the policy exchanges its own messages with other peers
  * @param outbox null except during a call of a policy in Java
  */
 public record Observations(

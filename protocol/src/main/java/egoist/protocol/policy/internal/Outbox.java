@@ -6,7 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Checks and collects what one call of a policy emits. Nothing takes effect before the call has succeeded. */
+/**
+ * Collects the side effects that a neighbour selection policy requests during one call: messages to other peers,
+ * timers, and statistics to report. Each request is checked against the limits at once, but is only stored. The peer
+ * carries out the requests after the call has returned normally, so a call that throws an exception has no effect.
+ */
 public final class Outbox {
     private static final int MAX_RECORDS = 1_000;
     private static final long MAX_DELAY_SECONDS = 365 * 24 * 3600;

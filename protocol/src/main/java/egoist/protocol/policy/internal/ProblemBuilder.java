@@ -10,8 +10,12 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assembles the problems of all drivers. Without {@link #costs}, the problem is <em>brief</em>: it has no array that is indexed
- * by id, so its size depends only on the number of its members.
+ * Assembles the input of a neighbour selection policy, a {@link WiringProblem}, inside the simulator and the node.
+ * Unlike the public {@code WiringProblemBuilder}, it neither validates nor copies its arguments.
+ *
+ * <p>If {@link #costs} is not called, the input has no link costs and no overlay graph, and is called <em>brief</em>. A
+ * brief input is cheap to build, because its size depends only on the few peers that it lists. It is used when a policy
+ * only handles a message or a request for a link.
  */
 public final class ProblemBuilder {
     private static final int[] NONE = {};

@@ -1,11 +1,15 @@
 package egoist.protocol.policy.internal;
 
+import egoist.protocol.policy.WiringProblem;
 import java.util.regex.Pattern;
 
 /**
- * A number that a policy reports as a result of its own. The constructor throws {@link IllegalArgumentException} for an invalid one.
+ * A named number that a neighbour selection policy reports as a custom statistic, by calling
+ * {@link WiringProblem#record}. For example, a policy might report how many neighbours it replaced. The constructor
+ * throws {@link IllegalArgumentException} if the name is invalid or the value is not finite.
  *
- * @param name needs no escaping in a table, a page or a command
+ * @param name up to 40 ASCII letters, digits, hyphens and underscores, so that it needs no escaping in a table, a web
+ *     page or a command
  */
 public record Recorded(String name, double value) {
     /** The number of names that one policy may use in a cell or on a node. */

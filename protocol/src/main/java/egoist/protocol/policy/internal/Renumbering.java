@@ -7,7 +7,9 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Converts the parts of a problem to other ids.
+ * Translates the peer ids in a policy's input or result from one numbering to another, for lists of peers, arrays
+ * indexed by id, and graphs. This is needed where the same peer has two ids. For example, a simulated peer that knows
+ * only a few others numbers them from 0 to keep its arrays small, while the simulator numbers all peers globally.
  *
  * @param ids gives each old id a different new one
  * @param size one more than the greatest new id

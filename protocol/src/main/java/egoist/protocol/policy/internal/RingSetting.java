@@ -1,9 +1,14 @@
 package egoist.protocol.policy.internal;
 
 import egoist.protocol.policy.Reads.Input;
+import egoist.protocol.policy.RingDonation;
 import egoist.protocol.policy.WiringPolicy;
 
-/** Turns the ring on or off, whatever the policy's own {@link WiringPolicy#connectivity}. */
+/**
+ * Wraps a neighbour selection policy to apply the parameter {@code ring: true} or {@code ring: false}. The parameter
+ * determines whether Egoist reconnects a partitioned overlay by {@linkplain RingDonation linking all peers in a ring}.
+ * It overrides the policy's own choice in {@link WiringPolicy#connectivity}.
+ */
 public record RingSetting(WiringPolicy policy, boolean ring) implements ForwardingPolicy {
     /**
      * Returns whether a policy keeps the overlay connected by its own choices. One that merely runs without the ring

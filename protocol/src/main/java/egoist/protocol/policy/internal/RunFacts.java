@@ -4,10 +4,12 @@ import java.util.function.IntFunction;
 import java.util.function.LongUnaryOperator;
 
 /**
- * What a simulated run adds to the facts that a peer has.
+ * The settings of a simulation that affect what a neighbour selection policy observes. They give each peer's group (a
+ * named set of peers in the scenario) and each peer's permanent unique key. They also give the factor by which the
+ * simulation shortens all periods to finish sooner. Real nodes use the constant {@link #OF_NODE}.
  *
  * @param groups the name of each peer's group
- * @param keys gives a peer's key for the number by which the driver knows it
+ * @param keys gives a peer's key for the number by which the simulator or node knows the peer
  * @param speedUp the factor by which the run has shortened all periods
  */
 public record RunFacts(IntFunction<String> groups, LongUnaryOperator keys, double speedUp) {

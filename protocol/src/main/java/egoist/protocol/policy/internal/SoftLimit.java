@@ -7,12 +7,12 @@ import java.util.Arrays;
 import java.util.function.Function;
 
 /**
- * A policy whose limit on two-way links may be <em>soft</em>. The peer that opens a link passes over the <em>busy</em>
- * peers, which have reached the limit, as long as it has enough others. With full views, the far end refuses nobody,
- * because it cannot know whether the opener has another way in.
+ * Implemented by a policy whose limit on the links per peer is a preference and not a strict rule. A peer that chooses
+ * a new neighbour avoids peers that have reached the limit, unless too few others are available. If peers know the
+ * whole overlay, a peer at the limit still accepts requests, because the requester may have no other way to connect.
  *
- * <p>A peer is not made to leave a busy neighbour. So every change of links still lowers the opener's cost, and the
- * limit can neither split an overlay nor keep it moving.
+ * <p>A peer never has to drop an existing neighbour that is over the limit. Every change of links therefore still
+ * lowers the cost of the peer that makes it, and the limit can neither partition the overlay nor cause endless changes.
  */
 public interface SoftLimit {
     /** Returns false if the user has written the limit, which makes it firm. */

@@ -5,7 +5,11 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import org.jspecify.annotations.Nullable;
 
-/** What drivers need to know about talking policies and their problems. */
+/**
+ * Static helper methods and rate limits for running a {@link TalkingPolicy}, a policy that exchanges its own messages
+ * (<em>letters</em>) with other peers. The simulator and the node use them to test whether a policy is of that kind,
+ * even inside wrappers, and to find the incoming message in a policy's input.
+ */
 public final class Talk {
     /** The number of letters that a peer may send at once. */
     public static final int BURST = Call.BURST;

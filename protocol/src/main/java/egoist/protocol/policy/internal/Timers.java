@@ -1,10 +1,15 @@
 package egoist.protocol.policy.internal;
 
+import egoist.protocol.policy.WiringProblem;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The pending timers of one peer's policy. Those with equal times are due in the order in which they were set. */
+/**
+ * The queue of timers that one peer's neighbour selection policy has set with {@link WiringProblem#tellSelf} and that
+ * have not fired yet. Timers fire in the order of their deadlines, and timers with the same deadline fire in the order
+ * in which they were set. The queue also limits how many timers the policy may set.
+ */
 public final class Timers {
     /** The result of {@link #nextMicros} if no timer is pending. */
     public static final long NEVER = Long.MAX_VALUE;

@@ -6,8 +6,10 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 
 /**
- * Wraps a user's policy that does not declare its inputs. Like a {@link DeclaredPolicy}, it sees only those of its current links that
- * it may keep, and so none to a neighbour that is suspected of a crash or is about to leave.
+ * Wraps a user-written neighbour selection policy that does not list its inputs in {@link WiringPolicy#reads}. Before
+ * each call, the wrapper removes from the peer's current links those that the peer may not keep, such as a link to a
+ * neighbour that seems to have crashed or is leaving. The policy can therefore safely return its current links.
+ * {@link DeclaredPolicy} does the same for policies that do list their inputs.
  */
 public record UndeclaredPolicy(WiringPolicy policy) implements ForwardingPolicy {
     public static boolean wraps(WiringPolicy policy) {

@@ -1,13 +1,16 @@
 package egoist.protocol.policy.internal;
 
+import egoist.protocol.policy.WiringPolicy;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a policy that was released without being held to its declaration. Enforcing that now would change its first links, and so
- * its results. A new policy must not have this mark.
+ * Exempts a built-in policy from the check that it reads only the inputs that it lists in {@link WiringPolicy#reads}.
+ * It marks the policies that were released without this check. The wrapper that makes the check,
+ * {@link DeclaredPolicy}, also makes a peer start without links instead of with random ones, which would change the
+ * simulation results of those policies. Do not put this annotation on a new policy.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

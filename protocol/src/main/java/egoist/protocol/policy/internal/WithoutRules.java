@@ -4,7 +4,12 @@ import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.Set;
 
-/** The policy of a peer that replays an old journal. It behaves as it did before the rules that the journal lacks. */
+/**
+ * Wraps a peer's policy so that the peer behaves as it did in an earlier release. This is needed to replay a
+ * <em>journal</em>, a log of all inputs of one peer, that the earlier release wrote. The wrapper holds the
+ * {@linkplain JournalRule changes of behaviour} that were made after that release, and the peer's code checks this set
+ * to turn those changes off.
+ */
 public record WithoutRules(WiringPolicy policy, Set<JournalRule> missing) implements ForwardingPolicy {
     /** Returns the policy itself if no rule is missing. */
     public static WiringPolicy of(WiringPolicy policy, Set<JournalRule> missing) {
