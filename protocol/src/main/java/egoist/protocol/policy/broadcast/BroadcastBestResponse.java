@@ -8,15 +8,17 @@ import egoist.protocol.policy.internal.SeeksAllPaths;
 import java.util.Arrays;
 
 /**
- * Best response of a peer that broadcasts: the links that maximise the least (Max-Min) or the sum (Max-Sum) of the
- * maximum flows from it to the others, by single swaps from the present wiring to a local optimum (INFOCOM 2008;
- * dissertation, sections 4.2 and 4.3). A decision computes a maximum flow for each target, candidate and link, so the
- * policy is practical only for tens of peers.
+ * A neighbour selection policy for a peer that sends a large file to all other peers (Smaragdakis and others, INFOCOM
+ * 2008; Smaragdakis's PhD thesis, sections 4.2 and 4.3). It computes the maximum flow from the peer to each
+ * destination, and picks the links that maximise either the smallest of these flows (Max-Min) or their sum (Max-Sum).
+ * Starting from the current links, it replaces one link at a time until no replacement helps.
  *
- * <p>Some points are open in the publications. Here only the flow out of the peer counts, which is alpha = 1 in the
- * dissertation's mix of both directions, because a peer knows the outward capacity of its own links. Reducing the
- * number of targets without any flow takes priority over the objective. Among wirings with the same least flow, the
- * larger sum wins.
+ * <p>Each step computes a maximum flow for every combination of destination, possible neighbour and replaced link, so
+ * the policy is practical only for tens of peers.
+ *
+ * <p>This class fills in some details that the publications do not specify. Only flows away from the peer count (alpha
+ * = 1 in the thesis), because a peer knows only the outgoing capacity of its links. Reaching one more destination
+ * outweighs any increase in flow. If two choices have the same smallest flow, the larger sum wins.
  */
 public final class BroadcastBestResponse implements WiringPolicy, SeeksAllPaths {
     private final FlowTable.Objective objective;

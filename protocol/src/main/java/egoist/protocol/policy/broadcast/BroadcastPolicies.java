@@ -1,10 +1,16 @@
 package egoist.protocol.policy.broadcast;
 
 import egoist.protocol.parameter.Registry;
+import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.List;
 
-/** Registers the broadcast policies by name in the registry of {@link egoist.protocol.policy.WiringPolicies}. */
+/**
+ * Registers the neighbour selection policies for overlays in which every peer sends a large file to all others:
+ * {@code max-min-broadcast}, {@code max-sum-broadcast} and {@code widest-of-random}. It adds each name, with a
+ * description and a factory, to the registry in {@link WiringPolicies}, so that users can select the policy in a
+ * configuration file.
+ */
 public final class BroadcastPolicies {
     private BroadcastPolicies() {}
 

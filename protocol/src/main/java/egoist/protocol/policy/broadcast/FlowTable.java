@@ -6,11 +6,12 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 
 /**
- * Computes the maximum flow from the deciding peer to each other peer, given a choice of its links and the links of
- * all other peers. The deciding peer can always send to peers that link to it.
+ * Rates a set of links for the policy {@link BroadcastBestResponse}, by computing the maximum flow from one peer to
+ * every other peer. The flow network consists of the rated links and the existing links of all other peers. Links are
+ * bidirectional, so the peer can also send over the links that others opened to it.
  *
- * <p>Choices are compared one link at a time. For each target, the flow over the links that stay is computed once, and
- * then extended with each candidate link.
+ * <p>To find the best link to add, this class computes the flow to each destination once without a new link. It then
+ * augments that flow for each possible new link, instead of starting again from zero.
  */
 final class FlowTable {
     /**

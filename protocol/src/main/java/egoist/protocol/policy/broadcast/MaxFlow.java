@@ -3,9 +3,10 @@ package egoist.protocol.policy.broadcast;
 import java.util.Arrays;
 
 /**
- * Maximum flow by shortest augmenting paths (Edmonds and Karp, 1972) on plain arrays. It is designed for thousands of
- * queries that each add one arc to the same network: a single array copy restores a saved flow, and the search then
- * extends that flow. A test compares the results with JGraphT's.
+ * Computes a maximum flow by shortest augmenting paths (Edmonds and Karp, 1972), on plain arrays. It exists because
+ * {@link FlowTable} solves thousands of flow problems that differ in only one arc. A computed flow can be saved,
+ * restored with a single array copy, and then augmented after an arc is added. A test compares the results with those
+ * of the JGraphT library.
  */
 final class MaxFlow {
     private static final int NONE = -1;

@@ -14,8 +14,10 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Rand k-Widest (INFOCOM 2008): the k widest links to a random subset of 2k peers. The subset is chosen once. Only peers that
- * left are replaced.
+ * A baseline policy for distributing large files ("Rand k-Widest" in Smaragdakis and others, INFOCOM 2008). A peer that
+ * opens k links draws 2k other peers at random, and links to the k of them to which it has the highest bandwidth. The
+ * peer keeps the same random subset for later choices, and replaces only those peers in the subset that have left the
+ * overlay.
  */
 @UnenforcedReads
 public final class WidestOfRandom implements WiringPolicy {

@@ -1,10 +1,12 @@
 /**
- * Wiring for n-way broadcast: every peer sends a large file to all others (Smaragdakis, Laoutaris, Michiardi, Bestavros, Byers,
- * Roussopoulos, INFOCOM 2008, and the dissertation, chapter 4). Start at
+ * Neighbour selection policies for overlays in which every peer sends a large file to all other peers, so that
+ * throughput matters more than delay (Smaragdakis, Laoutaris, Michiardi, Bestavros, Byers, Roussopoulos, INFOCOM 2008,
+ * and chapter 4 of Smaragdakis's PhD thesis). Start reading at
  * {@link egoist.protocol.policy.broadcast.BroadcastBestResponse}.
  *
- * <p>Links carry traffic both ways, and their cost is bandwidth. Under other metrics, the capacity of a link is inversely
- * proportional to its cost, as with a transmission window of fixed size.
+ * <p>These policies use each link in both directions, and are meant for the metric {@code bandwidth}. With any other
+ * metric, they take a link's capacity to be inversely proportional to its cost, just as the throughput of a connection
+ * with a fixed window is inversely proportional to its delay.
  */
 @NullMarked
 package egoist.protocol.policy.broadcast;

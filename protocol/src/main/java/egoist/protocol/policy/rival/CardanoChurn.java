@@ -19,14 +19,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The churn of Cardano's peer selection governor (ouroboros-network). A peer fetches blocks from the hot peers that it
- * has chosen. Each of them scores a point for every block that it is the first of them to present. About once an hour,
- * the peer replaces the fifth with the lowest scores, and at least one, by random peers. Ties are broken at random.
+ * Models how a node of the Cardano blockchain periodically replaces its slowest neighbours (the peer selection governor
+ * of {@code ouroboros-network}). A node fetches blocks from the neighbours that it has chosen, which Cardano calls its
+ * <em>hot peers</em>. A hot peer scores one point for each block that it offers before the other hot peers do. About
+ * once an hour, the node replaces the lowest-scoring 20% of its hot peers, and at least one, with random peers. Ties
+ * are broken at random.
  *
- * @param churn the share of the links that are replaced in each epoch, rounded down but at least one
- * @param blocks the number of blocks in an epoch
+ * @param churn the share of the links that are replaced at each periodic choice of links, rounded down but at least one
+ * @param blocks the number of blocks between two such choices
  * @param validationMicros the time that a peer takes to pass a block on
- * @param weighted whether the sources of blocks are drawn by their weights
+ * @param weighted whether the peers that publish blocks are drawn by their weights instead of uniformly
  * @hidden
  */
 @Internal

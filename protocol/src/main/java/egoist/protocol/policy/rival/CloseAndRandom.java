@@ -10,11 +10,13 @@ import egoist.protocol.policy.internal.UnenforcedReads;
 import java.util.Optional;
 
 /**
- * CougaR (Kolyvas and Voulgaris, DEBS 2022, arXiv 2207.04911): a peer opens C links to the peers with the shortest
- * round-trip times, and R links to random peers, which it keeps. This follows the abstract and descriptions in later
- * publications. The shares of C and R are a parameter, and a peer knows all members instead of a sample. The limit on
- * a peer's number of links, counting both directions, is not in the paper: without it, peers that are closest to many
- * would get any number of in-links.
+ * Models the neighbour selection of CougaR (Kolyvas and Voulgaris, DEBS 2022, arXiv 2207.04911). A peer opens some of
+ * its links to the peers with the shortest round-trip times. It opens the remaining links to random peers, and keeps
+ * those links. A parameter sets the share of each kind.
+ *
+ * <p>The model is based on the paper's abstract and on descriptions in later publications. Here a peer knows all other
+ * peers instead of a sample. The optional limit on a peer's total number of links is not in the paper. Without the
+ * limit, a peer that is close to many others could get any number of incoming links.
  */
 @UnenforcedReads
 public final class CloseAndRandom implements WiringPolicy {

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.function.IntBinaryOperator;
 
 /**
- * Rings that start at the first member and always continue to the nearest member not yet visited. A later ring avoids
- * the links of earlier ones where it can. Building a ring takes n squared steps, so the rings are cached until the set
- * of members changes.
+ * Builds rings that pass through all peers over short links, for the policy {@link ShortAndRandomRings}. It uses the
+ * nearest-neighbour heuristic for the travelling salesman problem: a ring starts at the first peer and always continues
+ * to the nearest peer not yet visited. Each further ring avoids the links of the earlier rings where possible. Building
+ * a ring takes quadratic time in the number of peers, so the rings are cached until a peer joins or leaves.
  */
 final class NearestNeighbourRings {
     private static final long IMPOSSIBLE = 1L << 40;

@@ -9,8 +9,12 @@ import java.util.Arrays;
 import java.util.function.IntPredicate;
 
 /**
- * Builds a wiring: neighbours are added until the degree is reached. Links are used both ways, so peers that link to the deciding
- * one are its neighbours already. Random choices therefore prefer other peers.
+ * A builder for the set of neighbours that a policy returns. The policy adds the peers that it wants, in order of
+ * preference, and can then fill the remaining places with random peers. The builder ignores additions beyond the
+ * allowed number of links.
+ *
+ * <p>When it picks random peers, the builder prefers those that have not already opened a link to the choosing peer.
+ * Links are assumed to be bidirectional, so a second link between the same two peers would add nothing.
  */
 final class Neighbours {
     /** So many of the nearest peers, for each link, usually include enough that do not link to the deciding peer. */

@@ -13,21 +13,25 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Perigee (Mao, Deb, Venkatakrishnan, Kannan, Srinivasan, PODC 2020, arXiv 2006.14186): after each round of blocks, outgoing
- * neighbours are scored by the delay of blocks that arrive through them. Random peers replace the worst. There are three scores:
+ * Models Perigee, a neighbour selection policy for blockchain networks (Mao, Deb, Venkatakrishnan, Kannan, Srinivasan,
+ * PODC 2020, arXiv 2006.14186). After each round of blocks, a peer scores the neighbours that it has chosen by how late
+ * they delivered the blocks, and replaces the worst with random peers. There are three ways of scoring:
  *
  * <ul>
- * <li>{@link Score#VANILLA}: the 90th percentile of each neighbour's own delay; the best 6 of 8 stay.
- * <li>{@link Score#SUBSET}: a greedy choice of the set of neighbours whose fastest member has the least 90th percentile.
- * <li>{@link Score#UCB}: all blocks that a neighbour delivered since it was linked count. The percentile has a confidence
- * interval of c sqrt(log T / 2T) to both sides. A neighbour is given up only if its lower bound is above another one's upper
- * bound, one in each round.
+ *   <li>{@link Score#VANILLA} scores each neighbour by the 90th percentile of its delays. In the paper, the best 6 of 8
+ *       neighbours stay.
+ *   <li>{@link Score#SUBSET} scores a set of neighbours by the 90th percentile of the delays of each block's earliest
+ *       copy, and builds the best set greedily.
+ *   <li>{@link Score#UCB} uses all T blocks since a neighbour was linked, and puts a confidence interval of
+ *       {@code c sqrt(log T / 2T)} on both sides of the percentile. A neighbour is replaced only if its whole interval
+ *       lies above that of another neighbour, and at most one is replaced per round.
  * </ul>
  *
- * <p>The paper leaves some points open. Here a round is an epoch. The delay of a block is relative to the fastest of all
- * partners, including those that link to the peer. A neighbour that does not deliver is later than any other. The constant c of
- * 125 is in ms, and the history holds the last {@value #HISTORY} blocks. The limit of 20 incoming links is a setting of the
- * protocol.
+ * <p>This class fills in some details that the paper does not specify. A round is the time between two periodic choices
+ * of links. A block's delay is measured from its first arrival through any neighbour, including neighbours that opened
+ * the link themselves. A neighbour that never delivers a block counts as the latest. The constant c, 125 by default, is
+ * in milliseconds, and T is at most {@value #HISTORY}. The paper's limit of 20 incoming links is not built in, but can
+ * be configured.
  */
 @UnenforcedReads
 public final class Perigee implements WiringPolicy {

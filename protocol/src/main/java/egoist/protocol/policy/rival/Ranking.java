@@ -5,7 +5,10 @@ import java.util.Comparator;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
-/** Orders peers by a score, and equal ones by id. */
+/**
+ * Sorts peer ids by a numeric score, in ascending or descending order, for policies that keep their best-scoring
+ * neighbours. Peers with equal scores are sorted by id, so the result is deterministic.
+ */
 final class Ranking {
     private Ranking() {}
 

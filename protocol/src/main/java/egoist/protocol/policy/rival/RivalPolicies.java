@@ -6,14 +6,16 @@ import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.CountedHops;
 import egoist.protocol.policy.LimitedLinks;
 import egoist.protocol.policy.TwoWayLinks;
+import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.Budgeted;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Registers the wiring policies of other overlays by name in the registry of
- * {@link egoist.protocol.policy.WiringPolicies}.
+ * Registers the neighbour selection policies that model other systems, such as Bitcoin, GossipSub and Perigee, so that
+ * users can compare them with Egoist's own policy. For each policy, it adds the name that users write in configuration
+ * files, a description, the parameters and a factory to the registry in {@link WiringPolicies}.
  */
 public final class RivalPolicies {
     /**

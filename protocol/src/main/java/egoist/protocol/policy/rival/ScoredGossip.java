@@ -12,15 +12,18 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A tuned variant of GossipSub 1.1 (libp2p specifications, pubsub/gossipsub) with topic scores, which deployed routers
- * have only if they are configured: a random mesh whose members score with every message that they deliver first (the
- * specification's score P2, which decays over time). If the median score of the mesh is below a threshold, two peers
- * are added (opportunistic grafting). A mesh that is too large keeps its D_score best members and random others.
+ * Models how a GossipSub 1.1 router with topic scoring maintains its mesh of neighbours (libp2p specifications,
+ * pubsub/gossipsub). Deployed routers use these scores only if they are configured to. The mesh starts out random. A
+ * neighbour earns a point for each message that it delivers first, and points decay over time (score P2 in the
+ * specification).
  *
- * <p>The specification leaves some points open. Here a heartbeat is an epoch, and the degree stands for the target,
- * minimum and maximum mesh sizes (D, D_lo and D_hi). Added peers are random, because peers outside the mesh deliver
- * nothing and have no score. The other scores (time in the mesh, invalid messages, shared addresses) are left out,
- * because they are equal for all peers here.
+ * <p>If the median score is below a threshold, the router adds two peers (opportunistic grafting). It then shrinks the
+ * mesh to its normal size, keeping the {@code D_score} best neighbours and a random choice of the others.
+ *
+ * <p>The model simplifies the specification. A heartbeat is one periodic choice of links. The number of links that a
+ * peer opens serves as the target, minimum and maximum mesh size ({@code D}, {@code D_lo} and {@code D_hi}). Added
+ * peers are random, because peers outside the mesh deliver nothing and have no score. The scores for time in the mesh,
+ * invalid messages and shared IP addresses are left out, because they would be equal for all peers here.
  */
 @UnenforcedReads
 public final class ScoredGossip implements WiringPolicy {

@@ -15,13 +15,14 @@ import java.util.Optional;
 import org.apache.commons.math3.util.Precision;
 
 /**
- * SCRamble (Kolyvas, Antonov, Voulgaris, ICDCN 2026, arXiv 2601.10277): a peer has C links to the closest peers, and S
- * + R links to neighbours that it scores. For each block, the scored neighbour that delivers it first earns the time
- * by which it beats the second-fastest one. After each round of blocks, random peers replace the R / 2 neighbours with
- * the least earnings, and all earnings are reset.
+ * Models SCRamble, a neighbour selection policy for blockchain networks (Kolyvas, Antonov, Voulgaris, ICDCN 2026, arXiv
+ * 2601.10277). A peer opens some links to the closest peers, and scores its remaining neighbours. For each block, the
+ * scored neighbour that delivers it first earns the time by which it beat the second-fastest one. After each round of
+ * blocks, random peers replace the lowest-scoring neighbours, and all scores are reset.
  *
- * <p>This follows descriptions of the paper. Here a round is an epoch, R / 2 is rounded up, and a neighbour earns
- * nothing if there is no second one.
+ * <p>The model is based on descriptions of the paper. A round is the time between two periodic choices of links. Each
+ * round replaces half of the paper's R exploring links, rounded up. A neighbour earns nothing for a block that no
+ * second scored neighbour delivers.
  */
 @UnenforcedReads
 public final class Scramble implements WiringPolicy {

@@ -11,16 +11,18 @@ import java.util.function.IntBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The baseline of DGRO (Wu, Raghavan, Di, Chen, Cappello 2024, arXiv 2410.11142): each peer is on several rings over all members.
- * Some have a random order, as in RAPID, others are short. A random ring orders the members by a hash. Short rings are
- * {@link NearestNeighbourRings}, built from the costs of all pairs.
+ * A neighbour selection policy that connects all peers in several rings, with one link per peer for each ring. Some
+ * rings order the peers randomly, by a hash, as the membership service RAPID does. The other rings are
+ * {@linkplain NearestNeighbourRings built from short links}, using the link costs between all pairs of peers.
  *
- * <p>This follows the abstract of the paper. It is not DGRO itself, which learns its rings (deep Q-learning) and selects the share
- * of short ones by comparing mean latencies.
+ * <p>This is the baseline in the paper on DGRO (Wu, Raghavan, Di, Chen, Cappello 2024, arXiv 2410.11142), modelled
+ * after the paper's abstract. It is not DGRO itself, which builds its rings by deep Q-learning and selects the share of
+ * short rings by comparing mean latencies.
  *
- * <p>A real node does not know the costs of all pairs. There the short ring is the preorder walk of the minimum spanning tree of
- * the announced links, which is much longer, and further short rings are the same walk with longer strides. Each node also
- * numbers the members in its own order, so nodes do not agree on any ring.
+ * <p>A real node does not know the costs between all pairs. It builds the first short ring by visiting the minimum
+ * spanning tree of the announced links in preorder, which gives a much longer ring. Further short rings use the same
+ * order, but link to the second next peer, the third next, and so on. Each node also numbers the peers differently, so
+ * real nodes do not agree on any of the rings.
  */
 public final class ShortAndRandomRings implements WiringPolicy {
     private final double shortShare;

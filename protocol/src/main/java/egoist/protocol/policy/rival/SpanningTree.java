@@ -6,8 +6,10 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 
 /**
- * The minimum spanning forest of the links between members, whatever their direction, by Boruvka's algorithm on the overlay's own
- * arrays. Among equally long links the pair of peers that the overlay lists first wins.
+ * Computes a minimum spanning tree of the overlay's links with Boruvka's algorithm, ignoring the direction of the
+ * links. If the overlay is disconnected, the result is a forest. On real nodes, the policy {@link ShortAndRandomRings}
+ * uses the tree to arrange the peers in a ring of short links. If two links are equally long, the one that comes first
+ * in the overlay's link arrays is preferred.
  */
 final class SpanningTree {
     private static final int NONE = -1;

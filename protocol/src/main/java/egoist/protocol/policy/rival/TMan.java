@@ -14,13 +14,13 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * T-Man (Jelasity and Babaoglu, ESOA 2005; Jelasity, Montresor, Babaoglu, Computer Networks 2009) ranked by round
- * trip: a peer keeps a view of the best peers it knows. In each cycle it selects a random peer among the best few of
- * its view, merges that peer's view and some random peers into its own, and keeps the best. It links to the k best of
- * its view. The result is k-Closest by gossip.
+ * Models T-Man, a gossip protocol by which each peer finds its closest peers by round-trip time (Jelasity and Babaoglu,
+ * ESOA 2005; Jelasity, Montresor, Babaoglu, Computer Networks 2009). A peer keeps a list of the closest peers that it
+ * knows. In each cycle, it picks one of the first few, merges that peer's list and some random peers into its own list,
+ * and keeps the closest. It opens one-way links to the first k.
  *
- * <p>Here a cycle is an epoch. The other peer's view is represented by its announced links, and it merges this peer's
- * view in its own cycle. Links carry traffic one way, as views do.
+ * <p>Here a cycle is one periodic choice of links. The other peer's announced links stand in for its list, and only the
+ * peer that starts the exchange updates its list.
  */
 @UnenforcedReads
 public final class TMan implements WiringPolicy {

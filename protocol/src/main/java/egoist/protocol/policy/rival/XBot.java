@@ -16,15 +16,16 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * X-BOT over HyParView (Leitao, Marques, Pereira, Rodrigues, SRDS 2009; HyParView: Leitao, Pereira, Rodrigues, DSN 2007): a small
- * active view, random at first, and a larger passive view of random peers that changes all the time. Periodically, a cheaper
- * candidate from the passive view replaces the costliest link that may be optimised. The oracle that compares them is the link
- * cost here. Some links are never optimised, so that the overlay remains random enough to be connected.
+ * Models X-BOT, which gradually replaces the random links of a HyParView overlay with cheaper ones (Leitao, Marques,
+ * Pereira, Rodrigues, SRDS 2009; HyParView: Leitao, Pereira, Rodrigues, DSN 2007). Besides its neighbours, a peer keeps
+ * a changing list of random peers, called its <em>passive view</em>. Periodically, it replaces the most expensive of
+ * its replaceable links with a cheaper link to a peer from that list. Some links are not replaceable, so the overlay
+ * stays random enough to remain connected.
  *
- * <p>This follows parts of the papers. In the original, four peers take part in an exchange and preserve all degrees. Here a peer
- * changes only its own links. A candidate with too many links refuses, and the peer that lost a link finds another one in its own
- * epoch. The links never optimised are the costliest ones. A shuffle brings uniformly random peers, and each epoch has one
- * exchange.
+ * <p>The model is based on parts of the papers. In the original, four peers exchange links together, so that each keeps
+ * its number of links. Here a peer changes only its own links, at most one per periodic choice, and skips peers that
+ * already have too many links. A peer that loses a link finds another at its own next choice. The links that are not
+ * replaceable are the most expensive ones, and the passive view is refreshed with uniformly random peers.
  */
 @UnenforcedReads
 public final class XBot implements WiringPolicy {

@@ -1,11 +1,16 @@
 /**
- * Wiring rules of other overlays, each from its own publication, for comparison with EGOIST's. Start at
- * {@link egoist.protocol.policy.rival.Perigee}. They share {@link egoist.protocol.policy.rival.Neighbours}, which builds a
- * wiring, and {@link egoist.protocol.policy.rival.Deliveries}, which computes the delivery times of each neighbour.
+ * The neighbour selection policies of other systems, such as Perigee, GossipSub and Cardano, for comparison with
+ * Egoist's own policy. Each class models one system after its publication, and its comment says where the model
+ * differs. Start reading at {@link egoist.protocol.policy.rival.RivalPolicies}, which lists the policies by name, and
+ * then read {@link egoist.protocol.policy.rival.Perigee} as an example.
  *
- * <p>Most of these overlays use each link both ways, so it counts as two directed links. With a degree of k, a peer opens k / 2
- * links and gets k / 2 from others on average. Rules that score neighbours by their deliveries use the times at which floods
- * would arrive: at the true link costs in a simulation, and at the announced ones in a real node.
+ * <p>Most of these systems use each link in both directions, so one link counts as two directed links. With a budget of
+ * k directed links, a peer therefore opens k / 2 links, and on average accepts k / 2 links from other peers.
+ * {@link egoist.protocol.policy.rival.Neighbours} helps the policies to assemble their links.
+ *
+ * <p>Several policies score neighbours by how early they deliver messages, and get those times from
+ * {@link egoist.protocol.policy.Deliveries}. If no application publishes messages, the times are estimated: from the
+ * true link costs in a simulation, and from the announced link costs on a real node.
  */
 @NullMarked
 package egoist.protocol.policy.rival;

@@ -16,18 +16,21 @@ import egoist.protocol.policy.internal.UnenforcedReads;
 import java.util.List;
 
 /**
- * The policy {@code bounded-best-response}; {@link BoundedSearch} describes its rule. Links carry traffic in both
- * directions.
+ * The neighbour selection policy {@code bounded-best-response}, for overlays that are too large for a peer to know all
+ * links. A peer minimises its distances to a few reference peers, called <em>landmarks</em>, instead of to all peers,
+ * and probes only a fixed number of possible neighbours. Links are bidirectional. This record holds the parameters, and
+ * {@link BoundedSearch} has the algorithm.
  *
- * <p>{@link #choose} computes the landmark vectors from the links in the problem, for each decision. A game
- * computes them once in each epoch instead, and runs the same search on them.
+ * <p>{@link #choose} computes the distances to the landmarks anew for each call, from the links in its input. To save
+ * time, the simulator's mode {@code game} bypasses that method, and computes the distances once per round for all
+ * peers.
  *
  * @param landmarks the number of peers whose distances stand for the distances to all peers
- * @param probes the number of candidates drawn for a decision; repeated draws and partners are not probed
+ * @param probes the number of candidates drawn for one choice; repeated draws and current neighbours are not probed
  * @param limit the greatest number of links of a peer, 0 for no limit, or {@link #BY_DEGREE}
  * @param epsilon the share of its cost that a peer must save to swap a link
- * @param redundancy the share of its cost that a peer gives up to be another peer's only in-link. Selfish peers leave
- *     half of all peers without in-links, and those are the ones that crashes cut off
+ * @param redundancy the share of its cost that a peer gives up to link to a peer that has no other incoming link.
+ *     Selfish peers leave half of all peers without incoming links, and those are the ones that crashes cut off
  */
 @UnenforcedReads
 public record BoundedBestResponse(int landmarks, int probes, int limit, double epsilon, double redundancy)

@@ -7,14 +7,15 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One decision of {@link BoundedBestResponse}. The peer probes random peers, then the ends of short random walks, and
- * then the partners of the most promising peer so far. It fills an empty slot, or makes the one swap that lowers the
- * sum of its distances to the landmarks most.
+ * Finds one better link for a peer without knowing the whole overlay, for the policy {@link BoundedBestResponse}. The
+ * peer probes random peers, then peers found by short random walks, then peers near the best one so far. It adds or
+ * replaces the one link that most reduces the sum of its distances to a few reference peers (<em>landmarks</em>).
  *
- * <p><b>The downhill rule.</b> No swap may take from either end of a link its last link to a lower peer. Heights are
- * fixed during an epoch, so every peer keeps a descending path to the root, and swaps cannot split the overlay.
+ * <p>Replacements must not partition the overlay. Each peer therefore has a <em>height</em>, its distance to one
+ * elected root peer, which stays fixed during a round of choices. No replacement may remove any peer's last link to a
+ * lower peer, so every peer keeps a path to the root.
  *
- * <p>An instance holds only working memory. It can serve many decisions, on one thread at a time.
+ * <p>An instance holds only working memory, and can be reused by one thread at a time.
  */
 public final class BoundedSearch {
     /** Stands for the missing partner of an empty slot. */

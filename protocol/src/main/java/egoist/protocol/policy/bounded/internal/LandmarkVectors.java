@@ -6,12 +6,14 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Each peer's distances to the landmarks, and its height. Both are computed as in a distance-vector protocol: in every
- * round, a peer reads the values of those partners whose values have changed.
+ * Computes every peer's shortest distances to a few reference peers, called <em>landmarks</em>, for the policy
+ * {@link BoundedBestResponse}. It also computes each peer's distance to one root peer, called its <em>height</em>. The
+ * computation works like a distance-vector protocol: in each round, a peer updates its distances from those neighbours
+ * whose distances have changed.
  *
- * <p>A distance has 16 bits, so 64 landmarks take 128 bytes for each peer. Values only fall, and the rounds end at the
- * unique shortest distances. The result therefore does not depend on the number of threads, although a thread may read
- * a vector while another one lowers it.
+ * <p>A distance takes 16 bits, so 64 landmarks need 128 bytes per peer. Several threads may share the work, and one may
+ * read distances while another lowers them. The result is still deterministic, because distances only decrease, and the
+ * rounds continue until all are the true shortest distances.
  */
 public final class LandmarkVectors {
     /** The number of epochs after which other peers become the landmarks. */

@@ -1,9 +1,13 @@
 package egoist.protocol.policy.bounded.internal;
 
 /**
- * Arithmetic on four 15-bit distances packed into one {@code long}. The top bit of each 16-bit lane is zero, so that a
- * subtraction can borrow from it. The compiler of Java 17 vectorises these additions, shifts and masks, but not the
- * minimum of {@code short} values.
+ * Arithmetic on four 15-bit distances at once, packed into the four 16-bit parts (<em>lanes</em>) of a {@code long}. It
+ * speeds up the policy {@link BoundedBestResponse}, which adds and compares long arrays of distances. Plain
+ * {@code short} arrays would be slower: the JIT compiler of Java 17 turns additions, shifts and masks into SIMD
+ * instructions, but not the minimum of {@code short} values.
+ *
+ * <p>The top bit of each lane is kept zero, so that a subtraction can use it as a borrow bit without affecting the next
+ * lane.
  */
 public final class Lanes {
     public static final int PER_WORD = 4;

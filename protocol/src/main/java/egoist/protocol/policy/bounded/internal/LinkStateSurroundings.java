@@ -11,8 +11,10 @@ import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 
 /**
- * The surroundings of a peer that has a link-state database. It computes the vectors that its partners and the probed
- * peers would send, and takes the result of a ping from its measured link costs.
+ * Runs the policy {@link BoundedBestResponse} on a peer that knows all links from its link-state database, such as a
+ * real node. The policy is designed to probe other peers and to ask for their distances to a few reference peers. This
+ * implementation of {@link Surroundings} sends no such requests. It computes the distances from the database, and
+ * answers each probe with the link cost that the peer has already measured.
  */
 final class LinkStateSurroundings extends TableSurroundings {
     private final int[] linkable;

@@ -4,11 +4,13 @@ import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 
 /**
- * The partners of every peer, with the length of each link and the end that opened it.
+ * Adjacency lists of the whole overlay for the policy {@link BoundedBestResponse}. For each peer, the table stores its
+ * neighbours, the length of each link, and which end opened the link.
  *
- * <p>A peer's row is its number of links followed by its partners, so a step of a random walk reads one cache line. A
- * row that outgrows its place moves to the end of the array, which keeps the storage linear if there are hubs. Several
- * threads may read a table while none changes it.
+ * <p>All lists share one array. A peer's list consists of its number of links followed by the neighbours' ids, so one
+ * step of a random walk reads only one cache line. A list that outgrows its space moves to the end of the array, so
+ * memory stays linear in the number of links even if a few peers have very many. Several threads may read the table as
+ * long as none modifies it.
  */
 public final class LinkTable {
     /** The flag of a link that the row's peer opened. */

@@ -1,11 +1,14 @@
 package egoist.protocol.policy.bounded.internal;
 
 /**
- * Computes the deciding peer's cost for every pair of a link to give up and a probed peer to link to.
+ * Rates possible link replacements for {@link BoundedSearch}. A peer's cost is the sum of its distances to a few
+ * reference peers (<em>landmarks</em>). This class computes the cost that would result from replacing any one current
+ * link with a link to any one probed peer. A neighbour's <em>offer</em> for a landmark is the peer's distance to that
+ * landmark through the neighbour.
  *
- * <p>The vectors of a batch of probed peers lie end to end in one array, and the deciding peer's values are repeated
- * beside them. The inner loops are thus long, have no branch and use one index for all arrays, which is the form that
- * the just-in-time compiler turns into SIMD instructions.
+ * <p>The distances of up to 32 probed peers are stored consecutively in one array, and the choosing peer's own
+ * distances are repeated in parallel arrays. The inner loops are therefore long, have no branches and use a single
+ * index, so the JIT compiler can turn them into SIMD instructions.
  */
 final class Offers {
     /** The greatest number of peers in a batch. */

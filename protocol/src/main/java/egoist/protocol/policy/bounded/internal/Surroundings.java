@@ -3,8 +3,10 @@ package egoist.protocol.policy.bounded.internal;
 import egoist.protocol.metric.PathAlgebra;
 
 /**
- * Everything that a peer with bounded knowledge can find out. Each method stands for the peer's own state, or for one
- * short question to a peer whose id it has learned. No method enumerates the peers or the links of the overlay.
+ * The interface through which {@link BoundedSearch} learns about the overlay while it looks for better links for one
+ * peer. Each method either reads that peer's own state, or corresponds to one short request to another peer whose id is
+ * already known, such as a ping. No method lists all peers or all links, which ensures that the search also works in
+ * overlays too large for any peer to know completely.
  */
 public interface Surroundings {
     /** Returns a member drawn with 32 random bits, as a peer-sampling service does. */

@@ -1,6 +1,11 @@
 package egoist.protocol.policy.bounded.internal;
 
-/** Answers from a table of all links and their vectors. A subclass supplies the members, the pings and the limits. */
+/**
+ * A base class for implementations of {@link Surroundings} that have the whole overlay in memory, such as the
+ * simulator's. It answers the questions of {@link BoundedSearch} about other peers by looking them up in a
+ * {@link LinkTable} and in {@link LandmarkVectors}, without sending messages. A subclass supplies random peers, the
+ * results of pings, and whether a peer accepts another link.
+ */
 public abstract class TableSurroundings implements Surroundings {
     private final LinkTable table;
     private final LandmarkVectors vectors;

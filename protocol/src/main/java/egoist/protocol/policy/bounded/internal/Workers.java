@@ -2,7 +2,11 @@ package egoist.protocol.policy.bounded.internal;
 
 import java.util.function.IntConsumer;
 
-/** Runs the parts of a computation, possibly in parallel. The protocol core starts no threads of its own. */
+/**
+ * Lets a computation in the {@code protocol} module run its parts in parallel, on threads that the caller supplies. The
+ * module never starts threads itself. The simulator can pass an implementation that uses several threads, for example
+ * to speed up {@link LandmarkVectors} in a large overlay. {@link #ONE} runs all the work on the calling thread.
+ */
 public interface Workers {
     /** Runs everything on the calling thread. */
     Workers ONE = new Workers() {

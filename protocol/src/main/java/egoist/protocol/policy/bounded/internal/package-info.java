@@ -1,9 +1,12 @@
 /**
- * Best response with bounded knowledge: a peer knows its distances to a few landmarks and probes a few peers in each
- * epoch, whatever the size of the overlay. This package is not part of the public API.
+ * The policy {@code bounded-best-response}, which finds short paths in overlays that are too large for a peer to know
+ * all links. A peer knows only its distances to a few reference peers, called <em>landmarks</em>, and probes a fixed
+ * number of possible neighbours for each choice of links. This package is not part of the supported API.
  *
- * <p>{@link egoist.protocol.policy.bounded.internal.BoundedSearch} is the rule. It reads only its
- * {@link egoist.protocol.policy.bounded.internal.Surroundings}, which a game or a link-state database provides.
+ * <p>Start reading at {@link egoist.protocol.policy.bounded.internal.BoundedSearch}, which has the algorithm. It gets
+ * all its information through the interface {@link egoist.protocol.policy.bounded.internal.Surroundings}, which the
+ * simulator, a peer with a link-state database and a peer that knows only a sample of the others each implement.
+ * {@code protocol/docs/design/partial-views.md} describes the design.
  */
 @NullMarked
 package egoist.protocol.policy.bounded.internal;
