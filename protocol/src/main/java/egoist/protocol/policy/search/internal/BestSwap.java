@@ -1,8 +1,10 @@
 package egoist.protocol.policy.search.internal;
 
 /**
- * The best swap found so far. Swaps are compared first by the weight of the targets that become reachable, then by the
- * reduction in total path length. Ties go to the smaller id of the entering peer, then of the leaving peer.
+ * Holds the best <em>swap</em> that {@link SwapEngine} has found so far, where a swap replaces one of a peer's links
+ * with a link to another peer. Swaps are compared first by the total weight of the destinations that become reachable,
+ * and then by how much they reduce the weighted sum of path lengths. Ties go to the smaller id of the new neighbour,
+ * and then to the smaller id of the replaced neighbour.
  */
 final class BestSwap {
     /** Weight of the targets that become reachable, minus the weight of those that become unreachable. */

@@ -3,9 +3,13 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * Finds the best swap among the candidates (step 4 of {@link SwapEngine}). It tries the upper bounds on a candidate's
- * gains from the cheapest to the most expensive, and walks from the candidate only if none rules it out. The result does
- * not depend on the order in which candidates are examined.
+ * Finds the best way to replace one of a peer's links, by going through all possible new neighbours
+ * (<em>candidates</em>). This is step 4 of the local search in {@link SwapEngine}.
+ *
+ * <p>Evaluating a candidate exactly takes a shortest-path search ({@link CandidateSearch}), which is expensive. The
+ * scan therefore first computes upper bounds on how much the candidate could lower the peer's cost, trying the cheapest
+ * bound first. It skips the candidate as soon as a bound shows that it cannot beat the best replacement so far. The
+ * result does not depend on the order of the candidates.
  */
 final class CandidateScan {
     /** Stands for a lead that has not been computed. It is greater than any real lead. */

@@ -3,16 +3,18 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * Evaluates one candidate neighbour (step 4 of {@link SwapEngine}). A <em>walk</em> is a shortest-path search from the
- * candidate that finds the targets for which it beats the current second-best path. The walk stops at any peer where
- * it does not. Nothing beyond that peer can be improved through it, because second-best lengths obey the triangle
- * inequality along links.
+ * Computes exactly how much a peer's paths would improve if it replaced one of its links with a link to a given other
+ * peer, the <em>candidate</em>. This is part of step 4 of the local search in {@link SwapEngine}.
  *
- * <p>The candidate's <em>lead</em> is its advantage over the second-best paths, summed over all targets. The lead
- * minus the loss of a link is an upper bound on the gain of swapping that link for the candidate, and this bound rules
- * out most candidates. For the rest, {@link #split} divides the lead at each target into a gain over the best path,
- * and a part that counts only if the best path's link is removed. One walk thus yields the net gain for every link
- * that could be removed.
+ * <p>It runs one shortest-path search from the candidate, called a <em>walk</em>. If any one link is removed, each
+ * destination keeps either its best path or its <em>second-best</em> path, the shortest that starts with a different
+ * link. The walk therefore stops at any peer for which the path through the candidate is not shorter than the
+ * second-best path. By the triangle inequality, no path beyond that peer can improve either.
+ *
+ * <p>The total amount by which the candidate beats the second-best paths is its <em>lead</em>. Replacing a link cannot
+ * save more than the lead minus the cost of removing that link, and this bound eliminates most candidates. For the
+ * others, {@link #split} divides the lead at each destination into a saving that always applies, and a saving that
+ * applies only if the best path's first link is removed. One walk thus evaluates the replacement of every link.
  */
 final class CandidateSearch {
     private ResidualGraph graph = new ResidualGraph();

@@ -3,9 +3,13 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * The residual graph as {@link WalkBatch} reads it. Peers are numbered by the length of their second-best path, and
- * links have their detours (see {@link PathForest}) as lengths. Most links with a small detour then lead <em>forward</em>,
- * to a higher position, so one sweep over the positions follows long stretches of a path.
+ * A copy of the overlay graph, rearranged so that the Bellman-Ford search in {@link WalkBatch} needs few passes. That
+ * search looks for paths that are shorter than one peer's current paths.
+ *
+ * <p>The peers are sorted by the current path length that a new path must beat. Each link's length is replaced by its
+ * <em>detour</em>: how much longer the path over that link is than the current path to the link's end (see
+ * {@link PathForest}). Most links with a small detour then point to a later peer in the order, so a single pass over
+ * the peers follows long stretches of a path.
  */
 final class DetourGraph {
     int[] positionOf = {};

@@ -3,10 +3,13 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * Filters the candidates (step 2 of {@link SwapEngine}) by computing the path lengths that the deciding peer would
- * have with links to all of them. A candidate is <em>dominated</em> if the path to it through another first hop is
- * shorter than the direct link. With additive costs, that hop offers a strictly shorter path to every target that the
- * candidate could serve, so the candidate cannot be part of the best swap.
+ * Discards peers that cannot be the best new neighbour, before {@link SwapEngine} looks for a link to replace (step 2
+ * of that search). It computes the shortest paths that the choosing peer would have if it had links to all possible
+ * neighbours at once.
+ *
+ * <p>A possible neighbour is <em>dominated</em> if a path to it through another first hop is shorter than the direct
+ * link. If link costs add up along a path, that other first hop also gives a shorter path to every destination beyond
+ * the dominated peer. A link to the dominated peer is therefore never the best choice.
  */
 final class FirstHops {
     private ResidualGraph graph = new ResidualGraph();

@@ -3,14 +3,15 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * A faster form of the walk (the path search from one candidate) in {@link CandidateSearch}. It processes whole
- * subtrees of a {@link PathForest}. Along a forest link, the walk's <em>lead</em>, the amount by which its path is
- * shorter than the path to beat, does not change, and about nine in ten peers are reached along such links. The walk
- * can therefore assign one lead to a whole subtree in a sequential scan. It takes subtrees from a bucket queue,
- * largest lead first, so that few are scanned twice.
+ * A faster version of the shortest-path search in {@link CandidateSearch}, which finds the destinations that a possible
+ * new neighbour would bring closer. Its advantage over the current path to a destination is called the <em>lead</em>.
  *
- * <p>After {@link #groupTargets}, the walk runs on {@link TargetGroups}, and a position is the number of a group.
- * It then stops at the groups for which {@link GroupRows} knows how it continues.
+ * <p>The lead stays the same along the links of the current shortest-path trees ({@link PathForest}), and about nine in
+ * ten peers are reached over such links. This search therefore assigns one lead to a whole subtree in a sequential
+ * scan. It processes the subtrees with the largest leads first, so that few are scanned twice.
+ *
+ * <p>After {@link #groupTargets} is called, the search runs on the smaller trees of {@link TargetGroups}, and reuses
+ * the partial results cached in {@link GroupRows}.
  */
 final class ForestWalk {
     private static final int BUCKET_BITS = 6;

@@ -1,8 +1,9 @@
 package egoist.protocol.policy.search.internal;
 
 /**
- * The paths that a link to one candidate neighbour would give the deciding peer and that are shorter than the current
- * paths they are compared with. There is at most one path per target.
+ * A reusable buffer for the result of a {@link CandidateSearch}, which evaluates one possible new neighbour of a peer.
+ * It lists the destinations to which the path through that neighbour is shorter than the path to beat, with the length
+ * of each new path. Each destination appears at most once.
  */
 final class FoundPaths {
     /**

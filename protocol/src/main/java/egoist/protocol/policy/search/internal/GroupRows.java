@@ -3,9 +3,14 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * Caches the walks from those {@link TargetGroups} that several other walks enter. A group's <em>row</em> lists all
- * groups that its largest possible lead reaches, each with the sum of the detours on the way. A walk that enters the group
- * reads the exact leads beyond it from the row. Rows are sorted into buckets by detour, so a small lead reads only a prefix.
+ * Caches partial results of the shortest-path searches in {@link ForestWalk}, because searches from different possible
+ * neighbours often pass through the same part of the overlay. The searches run on a graph whose nodes are
+ * {@linkplain TargetGroups groups of destinations}.
+ *
+ * <p>For a group that several searches have entered, the cache stores a <em>row</em>. The row lists the groups that a
+ * search can reach from there, each with the extra distance compared with the current path. A later search that enters
+ * the group reads the row instead of following links. Rows are roughly sorted by extra distance, so a search that is
+ * only slightly better than the current paths reads only the start of a row.
  */
 final class GroupRows {
     static final int NONE = -1;

@@ -3,9 +3,12 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * A lazily filled matrix of path lengths from the deciding peer: one row per first hop, one column per target. A row
- * is computed on first use and kept until the next decision. Memory is quadratic in the number of peers, so this pays
- * off only for searches that reuse most rows many times.
+ * Caches the length of one peer's shortest path to every destination through each possible first hop, as a matrix with
+ * one row per first hop. {@link RowSearch} reads the matrix to compare sets of links without searching the graph again.
+ * A row is computed on first use, and is kept until the next peer chooses its links.
+ *
+ * <p>Memory is quadratic in the number of peers, so the matrix is worthwhile only if most rows are read many times, as
+ * when the search restarts from random links.
  */
 final class HopRows {
     private final CandidateSearch walk = new CandidateSearch();

@@ -3,15 +3,20 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * Bounds a candidate's gains by a short search that stops at <em>hubs</em>, peers with far more links than the others.
- * Links that are used both ways form such hubs. Nearly every candidate is then a link or two away from one, and a full
- * search from each candidate would cover all that the hub reaches again.
+ * Computes a cheap upper bound on how much a link to a possible new neighbour (a <em>candidate</em>) could shorten a
+ * peer's paths, so that {@link CandidateScan} can skip most candidates. It is meant for overlays with <em>hubs</em>,
+ * peers with far more links than the others, which arise when links are bidirectional. Nearly every candidate is close
+ * to a hub, so full shortest-path searches from the candidates would explore the area behind the same hubs again and
+ * again.
  *
- * <p>Each hub is searched from once per round, as if the shortest possible path led to it. What paths through the hub
- * gain is a convex function of the length of the path to the hub, and is 0 where that length equals the length to beat.
- * The chord between these two points therefore bounds the gain at any length between. A candidate gains at most the sum
- * over the hubs and the other peers that its short search meets. If that sum does not rule the candidate out,
- * {@link #refine} replaces the chords of the large hubs with their joint gain. The bounds hold for additive lengths.
+ * <p>Instead, the search from a candidate stops at hubs, and each hub is searched from only once per link replacement,
+ * assuming the shortest possible path to the hub. The saving through a hub is a convex function of the length of the
+ * path to that hub, and is 0 once that path is no shorter than the current one. Linear interpolation between these two
+ * known points therefore never underestimates the saving.
+ *
+ * <p>A candidate's bound is the sum of the savings at the hubs and other peers that its short search reaches. If that
+ * bound is too high to skip the candidate, {@link #refine} tightens it with {@link HubRows}. The bounds require link
+ * costs that add up along a path.
  */
 final class HubBounds {
     /** A hub has more than this many times the mean number of links. */

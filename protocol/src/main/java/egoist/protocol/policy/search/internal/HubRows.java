@@ -3,10 +3,14 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * Keeps, for the hubs of {@link HubBounds} that improve many paths, the lead at every target: the amount by which the
- * path through the hub beats the second-best path. The lead of a candidate that reaches several such hubs is the
- * maximum of their rows, so a target that they share counts once. All loops over the targets are vectorised, which
- * makes this dozens of times as fast as a search from the candidate. All weights must be 0 or 1.
+ * Tightens the estimates of {@link HubBounds}, which limits how much a new link could shorten a peer's paths by adding
+ * up the savings through nearby <em>hubs</em> (peers with very many links). That sum is too high if several hubs
+ * shorten the paths to the same destinations.
+ *
+ * <p>For each important hub, this class stores an array with the saving at every destination. Taking the element-wise
+ * maximum of the arrays counts each destination only once. The loops use SIMD instructions, which makes them dozens of
+ * times as fast as a shortest-path search. The class works only if every destination has a weight of 0 or 1 in the
+ * peer's cost.
  */
 final class HubRows {
     static final int NONE = -1;

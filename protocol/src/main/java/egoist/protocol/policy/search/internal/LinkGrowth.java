@@ -6,9 +6,12 @@ import egoist.protocol.overlay.internal.MultiSourcePaths;
 import java.util.Arrays;
 
 /**
- * Fills missing links greedily, one at a time, with lazy evaluation. Adding a link never increases the gain of another
- * candidate (the gain is submodular). An earlier gain is therefore an upper bound, and after the first round only a
- * few candidates need to be re-evaluated.
+ * Adds links for a peer that has fewer than it may have, before {@link SwapEngine} starts to replace links. It greedily
+ * adds one link at a time, always to the peer that lowers the path costs most.
+ *
+ * <p>Adding a link never increases the benefit of any other link (the benefit is submodular). A benefit that was
+ * computed for an earlier link is therefore an upper bound now. After the first link, only the few possible neighbours
+ * whose earlier benefit could still be the highest need to be evaluated again.
  */
 final class LinkGrowth {
     private int[] candidates = {};

@@ -3,17 +3,18 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * Finds the best and second-best first link for every target, with their path lengths (step 1 of {@link SwapEngine}).
- * It is a label-correcting shortest-path search in which each peer keeps two labels: its best path, and its best path
- * that starts with a different link.
+ * Finds two paths from one peer to every destination: the shortest path, and the shortest path that starts with a
+ * different link. The second path is what remains if the first path's link is removed, so {@link SwapEngine} needs both
+ * to evaluate replacing a link (step 1 of that search).
  *
- * <p>A label is {@code length << bits | slot}, where the slot identifies the first link. Extending a path keeps the
- * slot, and comparing labels compares lengths. Labels are propagated from a bucket queue, shortest first, so that few
- * are propagated and later replaced. The two best are selected with minima and masks, because the CPU could not
- * predict branches here.
+ * <p>The algorithm is a label-correcting shortest-path search with two labels per destination. A label is the int
+ * {@code length << bits | slot}, where {@code slot} is the index of the path's first link. Extending a path keeps that
+ * index, and comparing labels compares lengths. A bucket queue processes the shortest labels first, so that few are
+ * replaced later. The two best labels are selected with minima and bit masks, because the CPU could not predict
+ * branches here.
  *
- * <p>Fixed links are never removed, so it does not matter which of them a path starts with. They share one number in
- * the labels, which keeps the labels of a peer with thousands of in-links short.
+ * <p>Links that the search may not remove all share one index, since it does not matter which of them a path starts
+ * with. The index therefore needs few bits even if the peer has thousands of incoming links.
  */
 final class LinkLabels {
     private static final int NO_LABEL = Integer.MAX_VALUE;

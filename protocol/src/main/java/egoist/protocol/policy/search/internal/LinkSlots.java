@@ -6,8 +6,10 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 
 /**
- * The deciding peer's links during a decision, and its candidates. Each link is in a numbered slot: first the fixed
- * (donated) links, then those that may be swapped. Slots may be empty.
+ * The working copy of one peer's links while {@link SwapEngine} searches for better ones, together with the list of
+ * possible new neighbours. Each link occupies a numbered position, called a <em>slot</em>. The first slots hold the
+ * links that the search must keep, such as links that keep the overlay connected. The remaining slots hold the links
+ * that it may replace, and are empty while the peer has too few links.
  */
 final class LinkSlots {
     /** The value that marks an unused position (slot) in the deciding peer's list of links. */

@@ -4,17 +4,19 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the results of earlier path searches so that most candidate neighbours need not be searched again. The local
- * search repeatedly replaces one of the deciding peer's links. To evaluate a candidate, {@link CandidateSearch} runs a
- * path search from it, called a <em>walk</em>. The cached paths give an upper bound on how much a link to that
- * candidate can lower the cost after further replacements. This bound is much tighter than that of {@link SwapBounds}
- * and takes a fraction of the time of a new walk.
+ * Caches the results of shortest-path searches, so that {@link SwapEngine} need not search again from every possible
+ * new neighbour (<em>candidate</em>) each time it has replaced one of a peer's links. The code calls such a search a
+ * <em>walk</em> (see {@link CandidateSearch}). The cached paths give an upper bound on how much a link to the candidate
+ * can lower the peer's cost now. This bound is much tighter than that of {@link SwapBounds}, and takes a fraction of
+ * the time of a new search.
  *
- * <p>The bound is valid because the paths through a candidate do not depend on the deciding peer's other links. The
- * earlier walk found every path through the candidate that was shorter than the second-best path to the same target at
- * that time. For any other target, the path through the candidate is therefore at least as long as that second-best
- * path was. Assuming that it is exactly as long can only overstate the cost reduction. So can treating the
- * members of an earlier round's {@link TargetGroups} like their head, because none of them can gain more than it does.
+ * <p>The bound is valid because the paths through a candidate do not depend on the peer's other links. The cached
+ * search found every path that was shorter than the peer's second-best path to the same destination at that time. Every
+ * other path through the candidate is at least as long as that second-best path was, and assuming that it is exactly as
+ * long can only overstate the saving.
+ *
+ * <p>If the cached search ran on {@linkplain TargetGroups groups of destinations}, every destination in a group is
+ * assumed to save as much as the group's first destination. That also can only overstate the saving.
  */
 final class PastWalks {
     /** Maximum number of cached paths; they take 8 MB. */

@@ -3,12 +3,13 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * The current paths that a candidate neighbour must beat, arranged as a forest for {@link ForestWalk}. Peers are
- * numbered in preorder, so each subtree is a contiguous range of positions, and so are its outgoing links.
+ * Arranges a peer's current paths, which a new link must beat, as shortest-path trees. With these trees,
+ * {@link ForestWalk} quickly finds the paths that a new link would shorten. The peers are numbered in preorder, so each
+ * subtree is a contiguous range of an array, and so are the links that leave the subtree.
  *
- * <p>The <em>detour</em> of a link from u to v is the length to beat at u, plus the link's length, minus the length to
- * beat at v. A candidate's advantage over the current paths (its lead) shrinks by that amount along the link. Forest
- * links have a detour of 0.
+ * <p>Each link from u to v is stored with its <em>detour</em>: the current path length to u, plus the link's length,
+ * minus the current path length to v. When a new path follows the link, its advantage over the current paths shrinks by
+ * the detour. Links within the trees have a detour of 0.
  */
 final class PathForest {
     int[] positionOf = {};

@@ -11,18 +11,19 @@ import egoist.protocol.policy.internal.LinkChoice;
 import java.util.Arrays;
 
 /**
- * The reference implementation of best response by local search (EGOIST, CoNEXT 2008, section 2.1). It computes the
- * path costs through every first hop, then repeats the best single-link swap until none improves the cost. It is
- * simple and slow. Every faster search must return exactly the same wiring.
- *
- * <p>A decision has the following steps. Ties go to the smallest id of the entering peer, then of the leaving peer.
+ * The simple, slow reference implementation of the local search that looks for the links with the lowest path costs for
+ * one peer (EGOIST, CoNEXT 2008, section 2.1). The fast {@link SwapEngine} must return exactly the same links. After
+ * computing the path costs through every possible neighbour, the search takes these steps:
  *
  * <ol>
- *   <li>While there are too many links, remove the one whose loss costs least.
- *   <li>While there are too few, add the one that gains most, even if it gains nothing.
- *   <li>Make the best swap, until no swap improves the cost or the rule stops early.
- *   <li>Undo all swaps unless together they improve the cost by more than the threshold.
+ *   <li>While the peer has too many links, remove the least useful one.
+ *   <li>While it has too few, add the most useful one, even if that saves nothing.
+ *   <li>Repeatedly make the best replacement of one link, until none lowers the cost or the {@link SearchRule} stops
+ *       the search.
+ *   <li>Undo all replacements unless together they save more than the rule's threshold.
  * </ol>
+ *
+ * <p>Ties go to the smallest id of the new neighbour, then of the replaced neighbour.
  */
 final class PlainSwapSearch implements SwapSearch {
     private final ShortestPaths shortestPaths;

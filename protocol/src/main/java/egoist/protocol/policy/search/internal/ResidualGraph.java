@@ -6,13 +6,13 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 
 /**
- * The overlay without the deciding peer's own links, as {@link SwapEngine} reads it. It shares the overlay's arrays
- * instead of copying them. The deciding peer is called <em>self</em>.
+ * The graph in which {@link SwapEngine} searches for one peer's best links: the overlay without that peer's own
+ * outgoing links. The code calls that peer {@code self}. The graph shares the overlay's arrays instead of copying them.
  *
- * <p>Both algebras are mapped to a <em>length</em>, where shorter is better. For delay and load, the length is the
- * cost. For bandwidth, a link's length is {@link PathAlgebra#MAX_LINK_COST} minus its bandwidth, and a path's length
- * is that of its longest link. {@link #infinity} means unreachable. It exceeds the length of every path except one of
- * bandwidth 0, which it equals.
+ * <p>All metrics are converted to a <em>length</em>, for which smaller is better. For delay and load, a link's length
+ * is its cost, and lengths add up along a path. For bandwidth, a link's length is {@link PathAlgebra#MAX_LINK_COST}
+ * minus its bandwidth, and a path is as long as its longest link. The length {@link #infinity} means that there is no
+ * path, or only a path with a bandwidth of 0.
  */
 final class ResidualGraph {
     /** The length that means unreachable with additive costs. */

@@ -3,15 +3,18 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * A swap search that keeps all path lengths in memory ({@link HopRows}). It makes the same swaps as
- * {@link SwapEngine}, and is faster if many searches share the rows, as random restarts do.
+ * A version of the local search for a peer's best links that reads all path lengths from a cached matrix
+ * ({@link HopRows}). It replaces the same links as {@link SwapEngine}, and is faster when many searches share the
+ * matrix, as restarts from random links do.
  *
- * <p>Two upper bounds on a swap's gain rule out most candidates. The first is the candidate's lead (its total
- * advantage over the second-best paths; see {@link CandidateSearch}) minus the smallest loss of any link. The second
- * is its gain over the current best paths, which holds because removing a link never helps. Each bound is a
- * branch-free loop over a row, which the JIT compiler vectorizes. A lead from an earlier pass is reused, corrected by
- * the growth of the second-best lengths. The candidate with the largest bound is evaluated first, so that it rules out
- * most others.
+ * <p>Two upper bounds on the saving eliminate most possible new neighbours (<em>candidates</em>). The first is the
+ * candidate's total advantage over the peer's second-best paths (its <em>lead</em>, see {@link CandidateSearch}), minus
+ * the smallest cost of removing any link. The second is the saving from adding the candidate without removing a link,
+ * because removing a link never helps.
+ *
+ * <p>Each bound is a branch-free loop over one row of the matrix, which the JIT compiler vectorizes. A lead from an
+ * earlier step is reused, after adding the amount by which the second-best paths have grown since. The candidate with
+ * the largest bound is evaluated first, so that its result eliminates most of the others.
  */
 final class RowSearch {
     /**

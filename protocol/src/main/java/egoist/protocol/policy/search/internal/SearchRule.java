@@ -7,11 +7,13 @@ import egoist.protocol.policy.WiringCost;
 import egoist.protocol.random.SplitMix64;
 
 /**
- * The settings of a local search.
+ * The settings of the local search ({@link SwapSearch}) that improves a peer's links by replacing one link at a time.
+ * Each replacement is called a <em>swap</em>. The settings determine how much the peer must save before it changes any
+ * link, how often the search restarts from random links, in which order it tries swaps, and when it gives up early.
  *
  * @param threshold fraction of its cost, from 0 to 1, that a decision's swaps must together save for the peer to adopt
  *     them
- * @param starts number of searches: the first from the current wiring, the others from random ones; the best result
+ * @param starts number of searches: the first from the current links, the others from random links; the best result
  *     wins, and the earliest on a tie
  * @param order order in which swaps are tried
  * @param earlyStop the search stops if this many further swaps, each as good as the last, would still not exceed the

@@ -3,13 +3,14 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * Carries upper bounds on each candidate's gains from one round of swaps to the next, so that few candidates need a
- * new path search.
+ * Saves {@link SwapEngine} from evaluating every possible new neighbour (<em>candidate</em>) again each time it has
+ * replaced one of a peer's links. For each candidate and each link, this class remembers an upper bound on the saving
+ * from replacing that link with the candidate.
  *
- * <p>After swapping a candidate into a slot (a position in the deciding peer's list of links), each target is reached
- * through either the candidate or the remaining links. The candidate's paths never change. The resulting cost can
- * therefore fall between rounds by at most as much as the paths through the remaining links shortened. Gains have two
- * components, as in {@link BestSwap}.
+ * <p>After each replacement, it adjusts the bounds so that they remain valid. Each destination would be reached either
+ * through the candidate or through the peer's remaining links, and the paths through the candidate never change. The
+ * cost with the candidate can therefore have fallen by no more than the paths through the remaining links have
+ * shortened. As in {@link BestSwap}, a saving has two parts: newly reachable destinations, and shorter paths.
  */
 final class SwapBounds {
     private static final long UNKNOWN = Long.MAX_VALUE / 2;

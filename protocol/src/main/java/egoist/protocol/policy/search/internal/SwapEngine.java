@@ -11,27 +11,26 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fast implementation of best response by single-swap local search. It returns the same wiring as
- * {@link PlainSwapSearch}, hundreds of times faster, without a matrix of path lengths.
- * {@code protocol/docs/design/swap-search.md} explains the algorithm and its bounds.
- *
- * <p>A decision has these steps:
+ * The fast implementation of the local search that looks for the links with the lowest path costs for one peer. It
+ * repeatedly makes the best <em>swap</em>, which replaces one link with a link to another peer, a <em>candidate</em>.
+ * It returns the same links as the simple {@link PlainSwapSearch}, hundreds of times faster.
+ * {@code protocol/docs/design/swap-search.md} explains the algorithm, which has these steps:
  *
  * <ol>
- *   <li>{@link LinkLabels} finds the two best first links for every target in one search of the residual graph (the
- *       overlay without the deciding peer's links).
- *   <li>{@link FirstHops} discards candidates that another first hop dominates.
- *   <li>{@link TargetLengths} computes the loss from removing each link.
- *   <li>{@link CandidateScan} finds the best swap. Upper bounds rule out nearly all candidates, and
- *       {@link CandidateSearch} computes the exact gains of the others.
- *   <li>The best swap is made and the labels are updated. The search continues at step 3 until no swap improves the
- *       cost. {@link SwapBounds} and {@link PastWalks} avoid re-evaluating nearly all candidates.
+ *   <li>{@link LinkLabels} finds the shortest path to every destination, and the shortest path that starts with a
+ *       different link. One search of the overlay finds both.
+ *   <li>{@link FirstHops} discards the candidates to which an indirect path is shorter than the direct link.
+ *   <li>{@link TargetLengths} computes, for each link, how much the cost would rise without that link.
+ *   <li>{@link CandidateScan} finds the best swap. It skips nearly all candidates by means of upper bounds on their
+ *       savings, and evaluates the rest exactly with {@link CandidateSearch}.
+ *   <li>The engine makes the best swap, updates the paths, and returns to step 3, until no swap lowers the cost.
+ *       {@link SwapBounds} and {@link PastWalks} keep earlier results, so that few candidates are evaluated again.
  * </ol>
  *
- * <p>The workspace takes O(n + links) memory plus up to 32 MB for cached paths, and keeps no results between decisions.
- * Random restarts on up to 2,000 peers use a matrix ({@link RowSearch}), because they start far from an optimum and
- * share one residual graph. If a length does not fit the 32-bit labels, the decision is repeated with
- * {@link PlainSwapSearch}. This class is not thread-safe.
+ * <p>Memory is linear in the number of peers and links, plus up to 32 MB for cached paths. No results are kept from one
+ * call to the next. Restarts from random links need many swaps on the same graph, so for up to 2,000 peers they use a
+ * matrix of all path lengths ({@link RowSearch}). If a path length overflows the engine's 32-bit arithmetic, the search
+ * is repeated with {@link PlainSwapSearch}. This class is not thread-safe.
  */
 final class SwapEngine implements SwapSearch {
     /**

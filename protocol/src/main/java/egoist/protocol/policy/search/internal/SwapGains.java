@@ -3,9 +3,13 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * The gains from adding one candidate: its gain if all links stay, and for each slot (each of the deciding peer's
- * links) how much of the loss from removing that link the candidate would recover. The net gain of a swap is the gain,
- * plus the slot's recovery, minus the slot's loss in {@link TargetLengths}.
+ * Adds up how much a link to one possible new neighbour would lower a peer's path costs, for the local search in
+ * {@link SwapEngine}. It keeps two kinds of sum. The <em>gain</em> is the saving if the new link is added and no link
+ * is removed. The <em>recovery</em>, kept for each existing link, is the additional saving if that link is removed,
+ * because the new link takes over some of its paths.
+ *
+ * <p>Replacing an existing link therefore saves the gain, plus that link's recovery, minus the cost of removing that
+ * link, which {@link TargetLengths} computes.
  */
 final class SwapGains {
     private ResidualGraph graph = new ResidualGraph();

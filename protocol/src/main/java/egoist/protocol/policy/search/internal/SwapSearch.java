@@ -6,8 +6,10 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringProblem;
 
 /**
- * A local search for a better wiring, and the entry point of this package. An instance is a mutable workspace, so each
- * thread needs its own.
+ * A local search that improves one peer's links by replacing (<em>swapping</em>) one link at a time, until no
+ * replacement lowers the sum of the peer's path costs. Neighbour selection policies such as {@code BestResponse} use
+ * the search only through this interface. {@link #fast} and {@link #plain} return two implementations that give
+ * identical results. An instance holds mutable working memory, so each thread needs its own.
  */
 public interface SwapSearch {
     /** Returns the fast implementation, which chooses exactly the same wirings as {@link #plain}. */

@@ -3,13 +3,14 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * A {@link PathForest} in which targets that gain alike from any candidate are contracted into one node. After a few
- * epochs of best response, most peers have a single in-link, so the contracted forest is much smaller.
+ * Speeds up {@link ForestWalk} by merging destinations (<em>targets</em>) whose paths any new link would shorten by the
+ * same amount. In an overlay that has been optimised for a while, most peers have a single incoming link, so merging
+ * makes the shortest-path trees ({@link PathForest}) much smaller.
  *
- * <p>A peer joins its parent's <em>group</em> if no other link of the forest leads to it, and if both have the same
- * weight, the same first link, and the same difference between their best and second-best paths. Every other peer is the
- * <em>head</em> of a group. A walk that enters a group at its head has the same lead and gain at all its members.
- * Groups are numbered in the preorder of their heads.
+ * <p>A peer joins the <em>group</em> of its parent in the tree if no other useful link leads to it. The two peers must
+ * also have the same weight, the same first link on their best paths, and the same difference between their best and
+ * second-best path lengths. Every other peer starts a new group, and is that group's <em>head</em>. Groups are numbered
+ * in the preorder of their heads.
  */
 final class TargetGroups {
     int count;

@@ -5,10 +5,13 @@ import egoist.protocol.policy.WiringCost;
 import java.util.Arrays;
 
 /**
- * The lengths of the deciding peer's best and second-best paths to every target. The second-best path is the shortest
- * one that starts with a different link than the best path. From these lengths follows the <em>loss</em> of each link:
- * how much the peer's paths lengthen in total, and the weight of the targets that become unreachable, if that link is
- * removed. This is step 3 of {@link SwapEngine}, and is repeated each time the search replaces a link.
+ * Computes, for each of a peer's links, how much the peer's path costs would rise without that link. This is step 3 of
+ * the local search in {@link SwapEngine}. For every destination (<em>target</em>), it stores the length of the best
+ * path, and of the best path that starts with a different link. If a link is removed, the destinations whose best path
+ * starts with that link fall back to the second path, or become unreachable if there is none.
+ *
+ * <p>The code calls the resulting increase the link's <em>loss</em>. The values are computed again each time the search
+ * replaces a link.
  */
 final class TargetLengths {
     /** Length of the best path to each peer; 0 for the deciding peer itself. */

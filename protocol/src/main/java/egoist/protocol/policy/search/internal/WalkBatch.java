@@ -3,14 +3,19 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * Bounds the gains of up to {@value #SIZE} candidates in one search. If the walks from the candidates each cover a large
- * part of the overlay, they follow the same links, and a link is cheaper to follow for all of them at once.
+ * Computes upper bounds on how much each of up to {@value #SIZE} possible new neighbours (<em>candidates</em>) could
+ * shorten a peer's paths, in a single graph search. {@link CandidateScan} uses it when separate shortest-path searches
+ * from the candidates would each cover much of the overlay. Those searches would follow the same links, and it is
+ * cheaper to follow a link once for all candidates.
  *
- * <p>Each peer has a row with one byte per candidate: the candidate's lead over the second-best path to that peer, in
- * {@value #MAX_LEAD} steps. Leads are rounded up and detours down, so no lead is too low. The rows are propagated by
- * Bellman-Ford with alternating sweeps over a {@link DetourGraph} (Yen, <i>An algorithm for finding shortest routes from
- * all source nodes to a given destination in general networks</i>, Quarterly of Applied Mathematics 27(4), 1970). A
- * {@code long} holds eight leads, whose top bits are zero so that a subtraction can borrow from them.
+ * <p>For every destination, the search keeps one byte per candidate. The byte holds the candidate's advantage over the
+ * peer's second-best path, scaled to the range 0 to {@value #MAX_LEAD} and always rounded in the candidate's favour.
+ * Eight of these bytes are packed into a {@code long}, and the top bit of each is kept zero to serve as a borrow bit in
+ * subtractions.
+ *
+ * <p>The values are propagated by the Bellman-Ford algorithm, with alternating forward and backward passes over a
+ * {@link DetourGraph} (Yen, <i>An algorithm for finding shortest routes from all source nodes to a given destination in
+ * general networks</i>, Quarterly of Applied Mathematics 27(4), 1970).
  */
 final class WalkBatch {
     static final int SIZE = 256;
