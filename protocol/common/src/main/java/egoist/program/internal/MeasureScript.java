@@ -1,5 +1,6 @@
 package egoist.program.internal;
 
+import egoist.config.InvalidProgramException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;

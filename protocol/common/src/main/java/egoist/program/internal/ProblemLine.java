@@ -2,6 +2,7 @@ package egoist.program.internal;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
