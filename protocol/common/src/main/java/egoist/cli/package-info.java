@@ -1,16 +1,18 @@
 /**
- * Command-line support that the simulator and the node share.
+ * The command-line code that {@code egoist sim} and {@code egoist node} share, so that both print help, tables and
+ * errors in the same way. Start reading at {@link egoist.cli.Program}, which sets up the picocli parser.
  *
  * <ul>
- *   <li>Setup and errors: {@link egoist.cli.Program}, {@link egoist.cli.Mistakes}, {@link egoist.cli.UserError},
- *       {@link egoist.cli.ExitCodes}.
- *   <li>Commands that both programs have: {@link egoist.cli.ExplainCommand}, {@link egoist.cli.ManCommand},
+ *   <li>Errors: {@link egoist.cli.Mistakes} explains an invalid command line, a {@link egoist.cli.UserError} is a
+ *       problem that the user can correct, and {@link egoist.cli.ExitCodes} lists the exit codes.
+ *   <li>Commands that both programs have: {@link egoist.cli.ExplainCommand}, {@link egoist.cli.ManCommand} and
  *       {@link egoist.cli.CompletionCommand}.
- *   <li>Output: {@link egoist.cli.Columns}, {@link egoist.cli.ManPages}, {@link egoist.cli.WholeExamples}.
+ *   <li>Output: {@link egoist.cli.Columns} prints tables, {@link egoist.cli.ManPages} writes manual pages, and
+ *       {@link egoist.cli.WholeExamples} wraps the examples in a help text so that they can still be copied.
  * </ul>
  *
- * <p>Everything runs on the main thread, except the actions given to {@link egoist.cli.Signals}. Only a bug prints a
- * stack trace.
+ * <p>Everything runs on the main thread, except the signal handlers registered with {@link egoist.cli.Signals}. A stack
+ * trace is printed only for a bug in Egoist.
  */
 @NullMarked
 package egoist.cli;

@@ -1,17 +1,22 @@
 /**
- * Reads configuration files: YAML text to a tree that knows where every value was written, checked against the description that
- * the JSON Schema and the documentation are generated from. Start at {@link egoist.config.ConfigReader}.
+ * Reads and validates the YAML configuration files of the simulator and the node. Every value remembers where it was
+ * written, so an error message can name the file and the line. Start reading at {@link egoist.config.ConfigReader}.
  *
- * <p>A {@link egoist.config.Format} describes a kind of file as a {@link egoist.config.Shape}. Reading goes in five steps, and
- * the errors of all steps are reported together, in the order of the file:
+ * <p>A {@link egoist.config.Format} describes one kind of file, and its {@link egoist.config.Shape} lists the allowed
+ * keys and values. The JSON Schema and the reference documentation are generated from the same description. Reading a
+ * file takes five steps, and the errors of all steps are reported together, in the order in which they occur in the
+ * file:
  *
  * <ol>
- *   <li>{@link egoist.config.SourceText}: bytes to text, within a size limit;
- *   <li>{@link egoist.config.YamlReader}: text to {@link egoist.config.YamlValue}s, each with its {@link egoist.config.Origin};
- *   <li>{@link egoist.config.Overrides}: {@code --set key.path=value}, flags and environment variables override the file;
- *   <li>{@link egoist.config.ValueCheck}: keys, types, ranges, files that must exist, settings that do not go together;
- *   <li>{@link egoist.config.Defaults}: fills in omitted keys, so that a {@link egoist.config.Section} has every value
- *       and knows whether it is a default, a line of the file or an override.
+ *   <li>{@link egoist.config.SourceText} decodes the bytes to text, and enforces a size limit.
+ *   <li>{@link egoist.config.YamlReader} parses the text into a tree of {@link egoist.config.YamlValue} objects, each
+ *       with its {@link egoist.config.Origin}.
+ *   <li>{@link egoist.config.Overrides} applies {@code --set key.path=value}, flags and environment variables, which
+ *       take precedence over the file.
+ *   <li>{@link egoist.config.ValueCheck} checks keys, types and ranges, that named files exist, and that settings do
+ *       not conflict.
+ *   <li>{@link egoist.config.Defaults} fills in the omitted keys. The resulting {@link egoist.config.Section} has every
+ *       value, and knows whether each came from a default, the file or an override.
  * </ol>
  */
 @NullMarked

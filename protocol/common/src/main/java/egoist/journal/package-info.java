@@ -1,8 +1,11 @@
 /**
- * Records the inputs of one peer in a journal, and replays it. Start at {@link egoist.journal.JournaledPeer}, which writes
- * the log, and {@link egoist.journal.Replay}, which feeds it to a new peer and compares.
+ * Records all inputs of one peer in a log, called a <em>journal</em>, and replays the log later to reproduce the peer's
+ * behaviour exactly. This shows why a real node chose its links. Start reading at {@link egoist.journal.JournaledPeer},
+ * which writes the journal, and at {@link egoist.journal.Replay}, which feeds the journal to a new peer and compares
+ * that peer's outputs with the recorded ones.
  *
- * <p>A journal is text with one entry a line:
+ * <p>A journal is a text file. The lines before {@code begin} give the peer's settings, and the later lines give its
+ * inputs:
  *
  * <pre>
  * egoist-journal 1
@@ -27,10 +30,12 @@
  *   3 91f00c2d5e77a001
  * </pre>
  *
- * The line of an input starts with the time in microseconds and the machine's load. The indented line below it has the number of
- * calls that the peer made on its environment, and their hash. When the peer first asks for a position on the ring, a line such as
- * {@code place 3 -81985529} records it. Messages are hexadecimal protobuf and contain the local ids of the process that wrote the
- * log.
+ * <p>The line of an input starts with the time in microseconds and the machine's load. The indented line below it has
+ * the number of calls that the peer made to its {@code Environment} in response, and a hash of those calls. Messages
+ * are written as protobuf in hexadecimal, with the peer ids that the recording process used.
+ *
+ * <p>Some policies arrange all peers in a ring. When the peer first looks up another peer's position in that ring, a
+ * line such as {@code place 3 -81985529} records the position.
  */
 @NullMarked
 package egoist.journal;

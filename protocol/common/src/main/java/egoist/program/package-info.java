@@ -1,16 +1,17 @@
 /**
- * Loads users' policies, metrics and models from Java files and jars.
+ * Loads the policies, metrics and models that users write in Java, from a source file or a jar. Start reading at
+ * {@link egoist.program.JavaProgram}, or at {@link egoist.program.JavaPolicies} if you need only neighbour selection
+ * policies. The package {@code egoist.program.internal} runs the programs that users write as scripts.
  *
  * <ul>
- *   <li>Entry points: {@link egoist.program.JavaProgram}, and {@link egoist.program.JavaPolicies} for policies alone.
- *       Scripts are in {@code egoist.program.internal}.
- *   <li>Loading: {@code SourceCompiler} compiles in memory, {@code ClassChoice} picks the class, and
- *       {@code RecordEntry} derives its parameters.
- *   <li>{@link egoist.program.CheckedPolicy} validates every decision of a loaded policy.
+ *   <li>{@code SourceCompiler} compiles a source file in memory, {@code ClassChoice} finds the class to use, and
+ *       {@code RecordEntry} turns the components of a Java record into configurable parameters.
+ *   <li>{@link egoist.program.CheckedPolicy} wraps a loaded policy, and checks that each of its results is a valid set
+ *       of links.
  * </ul>
  *
- * <p>An opened program may be used from several threads. A failure in user code becomes an
- * {@link egoist.config.InvalidProgramException} that names the file.
+ * <p>A loaded program may be used from several threads. An exception in the user's code is reported as an
+ * {@link egoist.config.InvalidProgramException} that names the user's file.
  */
 @NullMarked
 package egoist.program;

@@ -1,4 +1,8 @@
-/** The annotation that separates Egoist's implementation from its API, in all modules. */
+/**
+ * Holds the annotation {@link egoist.protocol.annotation.Internal}, which all modules use to separate Egoist's
+ * implementation from its API. It marks the types and methods that are public only because another package of Egoist
+ * needs them, and that users' programs should not call.
+ */
 @NullMarked
 package egoist.protocol.annotation;
 

@@ -1,20 +1,24 @@
 /**
- * The messages between peers and their wire format. Start at {@link egoist.protocol.message.Message}, which lists
- * every kind.
+ * The control messages that peers exchange to maintain the overlay, and their encoding on the wire. Start reading at
+ * {@link egoist.protocol.message.Message}, which lists every type of message. The messages that applications publish
+ * are in the package {@code forwarding.internal} instead.
  *
  * <h2>Classes</h2>
  *
  * <ul>
  *   <li>Joining and leaving: {@code JoinRequest}, {@code JoinReply}, {@code Leave}.
- *   <li>Measurement: {@code Ping}, {@code Pong}, {@code Chirp}, {@code ChirpReport}, {@code RttVectorRequest},
- *       {@code RttVector}, {@code PathProbe}, {@code PathEcho}.
+ *   <li>Measurement: {@code Ping}, {@code Pong}, {@code Chirp} (a bandwidth probe), {@code ChirpReport},
+ *       {@code RttVectorRequest}, {@code RttVector}, {@code PathProbe}, {@code PathEcho}.
  *   <li>Failure detection: {@code KeepAlive}, {@code ProbeRequest}, {@code ProbeReply}.
- *   <li>Links: {@code LinkOpen}, {@code LinkAccept}, {@code LinkClose}, {@code Nack}.
+ *   <li>Opening and closing links: {@code LinkOpen}, {@code LinkAccept}, {@code LinkClose}, {@code Nack}.
  *   <li>Link state: {@code Announcement} (with {@code Leaving}), {@code DatabaseSummary}, {@code SyncRequest},
  *       {@code DatabaseSync}.
- *   <li>Dispatch: {@code MessageHandler}.
- *   <li>Wire format ({@code egoist.proto}): {@link egoist.protocol.message.MessageCodec}, built on {@code Encoder},
- *       {@code Decoder} and {@code WireSize}, with {@code IdMap}, {@code Signatures} and {@code Limits}.
+ *   <li>Messages between the policies of two peers: {@code Letter}.
+ *   <li>Messages of peers that know only a sample of the other peers: {@code ViewMessage}.
+ *   <li>Dispatch by type: {@code MessageHandler}.
+ *   <li>The wire format, which {@code egoist.proto} specifies: {@link egoist.protocol.message.MessageCodec}, built on
+ *       {@code Encoder}, {@code Decoder} and {@code WireSize}, with {@code IdMap}, {@code Signatures} and
+ *       {@code Limits}.
  * </ul>
  *
  * <h2>Threads</h2>
@@ -24,8 +28,9 @@
  * <h2>Invariants</h2>
  *
  * <ul>
- *   <li>Decoding any bytes yields a message, null for an unknown kind, or a {@code MalformedMessageException}.
- *   <li>Announcements are forwarded byte for byte, so signatures stay valid.
+ *   <li>Decoding arbitrary bytes has one of three results: a message, null for an unknown type of message, or a
+ *       {@code MalformedMessageException}.
+ *   <li>Link-state announcements are forwarded byte for byte, so that their signatures stay valid.
  * </ul>
  */
 @NullMarked

@@ -1,20 +1,23 @@
 /**
- * The cost of a link, and how costs combine along a path. Start at {@link egoist.protocol.metric.PathAlgebra}.
+ * Defines what peers optimise: how a measurement of delay, load or bandwidth becomes the cost of a link, and how link
+ * costs combine along a path. Delays and loads add up, whereas a path's bandwidth is that of its narrowest link. Start
+ * reading at {@link egoist.protocol.metric.Metric} and {@link egoist.protocol.metric.PathAlgebra}.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>Metrics: {@code Metric} converts a {@code LinkSample} to a cost. {@code Metrics} registers
- *       {@code DelayMetric}, {@code LoadMetric} and {@code BandwidthMetric}.
- *   <li>Moving averages: {@code Smoothing}, {@code SmoothedCosts}.
- *   <li>Network coordinates: {@code VivaldiPoint} learns a position, and {@code Coordinate} is its announced form.
+ *   <li>Metrics: a {@code Metric} converts one measurement, a {@code LinkSample}, to a cost. {@code Metrics} registers
+ *       {@code DelayMetric}, {@code LoadMetric} and {@code BandwidthMetric} by name.
+ *   <li>Moving averages of the costs: {@code Smoothing} and {@code SmoothedCosts}.
+ *   <li>Network coordinates, which predict delays: a {@code VivaldiPoint} learns a peer's position from measurements,
+ *       and a {@code Coordinate} is the position as the peer announces it.
  * </ul>
  *
  * <p>{@code SmoothedCosts} and {@code VivaldiPoint} are mutable and belong to one peer. The other classes are
  * immutable.
  *
- * <p>Every cost is an integer, so that sums, ties and therefore decisions are the same on every machine. Delays are in
- * microseconds, node load in thousandths, and available bandwidth in kbit/s.
+ * <p>Every cost is an integer, so that sums and ties, and therefore the chosen links, are the same on every machine.
+ * Delays are in microseconds, processor load in thousandths, and available bandwidth in kbit/s.
  */
 @NullMarked
 package egoist.protocol.metric;

@@ -1,20 +1,23 @@
 /**
- * The overlay as a graph, and the link-state database from which a peer builds it. Start at
- * {@link egoist.protocol.overlay.Overlay}.
+ * Data structures and graph algorithms for the overlay network: the graph of all links, shortest paths in that graph,
+ * and the link-state database from which a peer builds the graph. Start reading at
+ * {@link egoist.protocol.overlay.Overlay}, the graph, and at {@link egoist.protocol.overlay.Wiring}, the set of one
+ * peer's outgoing links.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>Graphs: {@code Overlay}, {@code Wiring} (one peer's links), {@code SortedLinks}, {@code OverlayGraphView} (for
- *       JGraphT).
- *   <li>Algorithms: {@code ShortestPaths} with {@code PrimitiveDijkstra}, {@code BoundedPaths} and
- *       {@code JGraphTDijkstra}; {@code PathSums}; {@code StrongConnectivity}; {@code RandomSample}. For many sources,
- *       {@code internal.MultiSourcePaths} is faster.
- *   <li>Link state: {@code LinkStateDatabase}, {@code AnnouncementStore}, {@code AnnouncementArray},
- *       {@code AnnouncementColumns}.
- *   <li>Checks of announced links: {@code LinkDisputes}, {@code LinkAudit}.
- *   <li>Compact id sets: {@code IdSet}, {@code NearlyAllIds}.
- *   <li>Deprecated names: {@code Hearing}, {@code Lots}.
+ *   <li>Graphs: {@code Overlay} (with {@code LinkRanges}), {@code Wiring}, {@code SortedLinks}, and
+ *       {@code OverlayGraphView}, which presents an overlay as a JGraphT graph. An {@code OverlayEvent} describes one
+ *       change of an overlay.
+ *   <li>Shortest paths: the interface {@code ShortestPaths}, with {@code PrimitiveDijkstra}, {@code BoundedPaths} and
+ *       {@code JGraphTDijkstra}. For paths from many peers at once, {@code internal.MultiSourcePaths} is faster.
+ *   <li>Other algorithms: {@code PathSums}, {@code StrongConnectivity} and {@code RandomSample}.
+ *   <li>The link-state database, which holds each peer's latest announcement of its links: {@code LinkStateDatabase},
+ *       {@code AnnouncementStore}, {@code AnnouncementArray} and {@code AnnouncementColumns}.
+ *   <li>Checks of the links that peers announce: {@code LinkDisputes} and {@code LinkAudit}.
+ *   <li>Compact sets of peer ids: {@code IdSet} and {@code NearlyAllIds}.
+ *   <li>Deprecated former names: {@code Hearing} and {@code Lots}.
  * </ul>
  *
  * <h2>Threads</h2>
@@ -24,8 +27,9 @@
  * <h2>Invariants</h2>
  *
  * <ul>
- *   <li>Peers are identified by small non-negative integers that index arrays.
- *   <li>The database replaces an announcement only with one that has a higher (epoch, sequence), or with a tombstone.
+ *   <li>Peers are identified by small non-negative integers, which are used as array indexes.
+ *   <li>The database replaces a peer's announcement only with a newer one, or with a tombstone. Announcements are
+ *       ordered by their {@code epoch}, which increases when the peer restarts, and then by their sequence number.
  * </ul>
  */
 @NullMarked

@@ -1,10 +1,12 @@
 /**
- * Named, typed and documented settings for policies, models and metrics. Start at
- * {@link egoist.protocol.parameter.Registry}, which lists implementations by name. {@code Parameter} declares a
- * setting, {@code Parameters} holds validated values, and {@code Durations} parses times.
+ * Lets users select a policy, model or metric by name in a configuration file, and set its parameters. Start reading at
+ * {@link egoist.protocol.parameter.Registry}, which maps names to implementations. A {@code Parameter} declares the
+ * name, type, default and description of one setting, and {@code Parameters} holds the validated values.
+ * {@code Durations} and {@code Percentages} parse values such as {@code 35s} and {@code 25%}.
  *
- * <p>One declaration drives validation, the JSON Schema, {@code egoist sim list} and the factory, so they cannot
- * disagree. A registry must not be modified once it is shared between threads; the other classes are immutable.
+ * <p>The same declaration is used to validate a value, to generate the JSON Schema, to print {@code egoist sim list}
+ * and to create the implementation, so these cannot disagree. A registry must not be modified once it is shared between
+ * threads. The other classes are immutable.
  */
 @NullMarked
 package egoist.protocol.parameter;

@@ -1,6 +1,7 @@
 /**
- * {@link egoist.protocol.random.SplitMix64}, a random generator whose results depend only on its seed, on every
- * machine and Java version. An instance must be used by one thread at a time.
+ * Holds {@link egoist.protocol.random.SplitMix64}, the random generator that makes simulations reproducible. Its
+ * results depend only on its seed, and are the same on every machine and Java version. An instance must be used by one
+ * thread at a time.
  */
 @NullMarked
 package egoist.protocol.random;

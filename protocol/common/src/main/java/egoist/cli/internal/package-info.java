@@ -1,4 +1,8 @@
-/** Fits the text and the tables of both programs to the width of a terminal. */
+/**
+ * Internal helpers for the command lines of the simulator and the node. Start reading at
+ * {@link egoist.cli.internal.Terminal}, which fits text to the width of the terminal. {@code CommandOverview} groups
+ * the commands and options in a help text by task, and {@code Seconds} parses options that take a duration.
+ */
 @NullMarked
 package egoist.cli.internal;
 

@@ -1,4 +1,8 @@
-/** Writes files so that no reader sees a part of one, deletes folders, and protects secret files on Windows. */
+/**
+ * File utilities that the simulator and the node share. Start reading at {@link egoist.files.internal.AtomicFiles},
+ * which replaces a file so that no reader ever sees it half written. {@code Folders} deletes folders, and
+ * {@code AccessLists} restricts access to secret files on Windows.
+ */
 @NullMarked
 package egoist.files.internal;
 

@@ -1,4 +1,8 @@
-/** The exception that tells a refusal from a bug. Not part of the supported API. */
+/**
+ * The exceptions for problems that a user can correct, such as an invalid setting. The command line prints their
+ * message without a stack trace, whereas an unexpected exception indicates a bug. Start reading at
+ * {@link egoist.protocol.error.internal.RefusalException}. This package is not part of the supported API.
+ */
 @NullMarked
 package egoist.protocol.error.internal;
 

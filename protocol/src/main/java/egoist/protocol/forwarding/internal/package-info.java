@@ -1,16 +1,19 @@
 /**
- * The state machine that spreads messages, for the simulator and for real nodes. Not part of the public API.
+ * The protocol that delivers published messages to the peers of an overlay, in the simulator and on real nodes. Start
+ * reading at {@link egoist.protocol.forwarding.internal.Spreader}. {@code protocol/docs/design/messages.md} describes
+ * the design. This package is not part of the supported API.
  *
- * <p>{@link egoist.protocol.forwarding.internal.Spreader} runs beside a peer. It forwards messages as its rule
- * specifies, repairs what the rule fails to bring, and delivers each source's messages in order. Its driver supplies a
- * {@link egoist.protocol.forwarding.internal.SpreadEnvironment} and the current
- * {@link egoist.protocol.forwarding.internal.PartnerSet}, and carries
- * {@link egoist.protocol.forwarding.internal.Packet}s between peers. The design is described in
- * {@code protocol/docs/design/messages.md}.
+ * <p>Each peer has one {@code Spreader}, a state machine without I/O. It forwards messages as the configured forwarding
+ * rule specifies, requests missing messages from neighbours, and delivers each publisher's messages in order. The
+ * simulator or node gives it a {@link egoist.protocol.forwarding.internal.SpreadEnvironment} and the current neighbours
+ * (a {@link egoist.protocol.forwarding.internal.PartnerSet}), and carries its
+ * {@linkplain egoist.protocol.forwarding.internal.Packet packets} between peers.
  *
- * <p>The rule {@code tree} has two groups of classes. {@code TreePlanner},
- * {@code TreeCosts}, {@code TreeBuilder} and {@code RouteWriter} are pure, and turn a {@code TreeDemand} into a
- * {@code Route}. {@code TreeForwarder}, {@code TreeFeedback}, {@code Suspects} and {@code Conditions} keep a peer's state.
+ * <p>The forwarding rule {@code tree} sends each message along a tree that starts at the publisher.
+ * {@code TreePlanner}, {@code TreeCosts}, {@code TreeBuilder} and {@code RouteWriter} compute the tree without side
+ * effects: their input is a {@code TreeDemand}, and their result is a {@code Route}. {@code TreeForwarder},
+ * {@code TreeFeedback}, {@code Suspects} and {@code Conditions} keep the state that a peer needs to use and repair the
+ * trees.
  */
 @NullMarked
 package egoist.protocol.forwarding.internal;

@@ -1,4 +1,8 @@
-/** Path searches that other packages of Egoist share. Not part of the supported API. */
+/**
+ * Computes the shortest paths from many peers at once, which is faster than a separate search from each peer. Several
+ * packages of Egoist need this, but it is not part of the supported API. Start reading at
+ * {@link egoist.protocol.overlay.internal.MultiSourcePaths}.
+ */
 @NullMarked
 package egoist.protocol.overlay.internal;
 

@@ -1,27 +1,35 @@
 /**
- * The peer with a partial view; {@code protocol/docs/design/partial-views.md} describes its protocol. Nothing that it holds or
- * sends grows with the overlay. Start at {@link egoist.protocol.partial.internal.PartialPeer}.
+ * A peer for simulations of very large overlays, which knows only a fixed-size random sample of the other peers (a
+ * <em>partial view</em>) and has no link-state database. Neither its state nor its messages grow with the size of the
+ * overlay. Start reading at {@link egoist.protocol.partial.internal.PartialPeer}.
+ * {@code protocol/docs/design/partial-views.md} describes the protocol.
  *
- * <p>Each class uses only those listed before it:
+ * <p>The peer's components form layers. Each class uses only those listed before it:
  *
  * <ol>
- *   <li>{@code MemberSample} and {@code Shuffler}: the view, and the exchanges that keep it random.
- *   <li>{@code PartnerTable} and {@code Linker}: the links, their handshakes and their keep-alives. {@code LocalFacts}
- *       keeps their ages for a policy that reads them.
- *   <li>{@code Budget}: the account of a peer that limits its traffic.
- *   <li>{@code Roots}: detects that the overlay has split.
- *   <li>{@code DistanceVector}: the distances to the landmarks, for bounded best response. {@code PackedVectors} shortens them.
- *   <li>{@code NearestPeers}: the nearest peers found so far, for the policies that link to such peers.
- *   <li>{@code Inquiry}: the surveys of one decision and their replies.
- *   <li>{@code Talker} runs a policy that sends letters.
- *   <li>{@code LocalProblems} and {@code PolicySearch} run any policy; {@code LandmarkSearch} runs bounded best response,
- *       and {@code FrugalSearch}, {@code LinkPlan} and {@code BestOffers} do so within a budget.
- *   <li>{@code Decisions}: when a decision starts, and how long it waits for replies.
+ *   <li>{@code MemberSample} holds the sample of peers, and {@code Shuffler} keeps it random by exchanging entries with
+ *       other peers.
+ *   <li>{@code PartnerTable} holds the links, and {@code Linker} runs their handshakes and keep-alives.
+ *       {@code LocalFacts} keeps the ages of the links for policies that read them.
+ *   <li>{@code Budget} counts the peer's control traffic, if that traffic is limited.
+ *   <li>{@code Roots} detects that the overlay is partitioned.
+ *   <li>{@code DistanceVector} finds the distances to a few reference peers (<em>landmarks</em>), for the policy
+ *       {@code bounded-best-response}. {@code PackedVectors} compresses those distances.
+ *   <li>{@code NearestPeers} holds the nearest peers found so far, for policies that link to nearby peers.
+ *   <li>{@code Inquiry} tracks the requests that the peer sends to possible neighbours before it chooses its links, and
+ *       their replies.
+ *   <li>{@code Talker} runs a policy that exchanges its own messages with other peers.
+ *   <li>{@code LocalProblems} and {@code PolicySearch} can run any policy. {@code LandmarkSearch} runs
+ *       {@code bounded-best-response}, and {@code FrugalSearch}, {@code LinkPlan} and {@code BestOffers} run that
+ *       policy under a limit on traffic.
+ *   <li>{@code Decisions} determines when the peer starts to choose its links, and how long it waits for replies.
  * </ol>
  *
- * <p>With {@code upkeep: none}, {@code BarePeer} and its {@code Contacts} replace all of these.
+ * <p>With the setting {@code upkeep: none}, a policy runs without this protocol underneath it. {@code BarePeer} and
+ * {@code Contacts} then replace all the classes above.
  *
- * <p>A simulation holds up to a million of these peers, so state is kept in few objects and in arrays of primitives.
+ * <p>A simulation holds up to a million of these peers, so each keeps its state in few objects and in arrays of
+ * primitives.
  */
 @NullMarked
 package egoist.protocol.partial.internal;

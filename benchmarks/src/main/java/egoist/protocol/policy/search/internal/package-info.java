@@ -1,4 +1,8 @@
-/** Runs single steps of the swap engine for benchmarks. The steps are visible only in the engine's package. */
+/**
+ * Gives benchmarks access to single steps of {@code SwapEngine}, the local search with which the policy
+ * {@code best-response} chooses a peer's links. Those steps are package-private, so these classes are declared in the
+ * same package as the engine. Start reading at {@code EngineSteps}.
+ */
 @NullMarked
 package egoist.protocol.policy.search.internal;
 
