@@ -12,9 +12,9 @@ import egoist.sim.scenario.Scenario;
 import java.util.List;
 
 /**
- * Creates a warning for the user if a peer ends a simulation in mode {@code game} ({@link egoist.sim.game.WiringGame})
- * with more links than its policy allows. When all peers have the same settings, the simulator may leave it to the
- * policy to respect that limit, and the policy can miss two cases.
+ * Creates a warning for the user if a peer ends a simulation with more links than its policy allows. It applies to mode
+ * {@code game} ({@link egoist.sim.game.WiringGame}), in which peers choose their links in turn. When all peers have the
+ * same settings, the simulator may leave it to the policy to respect that limit, and the policy can miss two cases.
  *
  * <p>First, links may be added to form a ring that keeps the overlay connected. Second, two peers that have opened
  * links to each other count as having one link, which becomes two links when one of the peers moves its link elsewhere.

@@ -25,9 +25,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Predicts the CPU time and the heap memory that a large simulation in mode {@code game}
- * ({@link egoist.sim.game.WiringGame}) will need, before the simulation starts. A simulation is large if it has more
- * peers than the setting {@code game.exact-up-to}. {@link TimeEstimate} and {@link MemoryEstimate} use this prediction.
+ * Predicts the CPU time and the heap memory that a large simulation will need in mode {@code game}
+ * ({@link egoist.sim.game.WiringGame}), in which peers choose their links in turn and send no messages. A simulation is
+ * large if it has more peers than the setting {@code game.exact-up-to}. {@link TimeEstimate} and {@link MemoryEstimate}
+ * use this prediction.
  *
  * <p>The constants were fitted to simulations of 10,000, 100,000 and a million peers, with four links per peer and the
  * geographic model of delays.

@@ -22,8 +22,8 @@ import java.util.Set;
  * within a factor of two, and does not include the data files that a scenario reads.
  *
  * <p>For mode {@code protocol}, which simulates every message, the formula is fitted to the peak of the live heap while
- * all peers join. For mode {@code game} ({@link egoist.sim.game.WiringGame}), the formula adds up the tables of link
- * costs, the links, and the measurements of every round.
+ * all peers join. For mode {@code game} ({@link egoist.sim.game.WiringGame}), in which peers only choose their links in
+ * turn, the formula adds up the tables of link costs, the links, and the measurements of every round.
  *
  * @param bytes the estimated peak
  * @param biggest a description of the largest part

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates the path costs of a simulated overlay that is too large for an all-pairs search, by computing the paths
- * from only a sample of the online peers. It serves the modes in which peers exchange messages. The sample is drawn in
- * the same way as in mode {@code game} ({@link egoist.sim.game.WiringGame}), so without churn all modes measure from
- * the same peers, and their results can be compared.
+ * from only a sample of the online peers. It serves the modes in which peers exchange messages. Mode {@code game}
+ * ({@link egoist.sim.game.WiringGame}), which simulates no messages, draws its sample in the same way. Without churn,
+ * all modes therefore measure from the same peers, and their results can be compared.
  *
  * @param count the number of peers in the sample
  * @param weights for each peer, the weight that it gives to each destination; null if all weights are equal

@@ -12,9 +12,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves time when measuring the overlay after each round (<em>epoch</em>) of mode {@code game} ({@link WiringGame}).
- * The final rounds, which give the reported cost, are measured exactly. Earlier rounds are estimated from a sample of
- * 100 peers. The estimates are then scaled to match the next exact measurement, so that the time series has no jump.
+ * Saves time when measuring the overlay after each round (<em>epoch</em>) of mode {@code game} ({@link WiringGame}), in
+ * which peers choose their links in turn. The final rounds, which give the reported cost, are measured exactly. Earlier
+ * rounds are estimated from a sample of 100 peers. The estimates are then scaled to match the next exact measurement,
+ * so that the time series has no jump.
  *
  * <p>The later estimates must be precise enough to show whether costs are still changing, but a sampled peer that
  * changes its own links distorts them. This class corrects for that by measuring paths from half of the sample, and

@@ -9,9 +9,9 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Draws the random links with which the peers start in mode {@code game} ({@link WiringGame}), if the overlay is
- * {@linkplain GameConfig#large large}. It takes time proportional to the number of links, whereas {@link FirstWirings},
- * which serves smaller overlays, takes quadratic time.
+ * Draws the random initial links of a {@linkplain GameConfig#large large} overlay for mode {@code game}
+ * ({@link WiringGame}), in which peers then take turns to improve their links. This class takes time proportional to
+ * the number of links, whereas {@link FirstWirings}, which serves smaller overlays, takes quadratic time.
  *
  * <p>No peer gets more incoming links than its limit allows. If no suitable peer can accept another incoming link, the
  * peer that wanted to open the link starts with fewer links.

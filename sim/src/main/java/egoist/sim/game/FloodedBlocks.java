@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  * ({@link BlockScoring}). Such a policy, for example that of the Cardano blockchain, counts how often each neighbour
  * was the first to deliver a new block.
  *
- * <p>This class is used for large overlays in mode {@code game} ({@link WiringGame}). It floods each block once at the
- * start of a round, and derives the counts of all peers from that flood. In a small overlay each peer computes the
- * floods for itself, which takes quadratic time per round.
+ * <p>This class is used for large overlays in mode {@code game} ({@link WiringGame}), in which peers choose their links
+ * in turn. It floods each block once at the start of a round, and derives the counts of all peers from that flood. In a
+ * small overlay each peer computes the floods for itself, which takes quadratic time per round.
  *
  * @param weights for each peer, the weight that it gives to each destination; null if all weights are equal
  */

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the incoming links of each peer in mode {@code game} ({@link WiringGame}): which peer opened each link, and
- * when. Some neighbour selection policies read this information, or use it to decide which incoming links to accept. If
- * no policy in the simulation needs it, no instance is created, because the information takes more memory than the
- * overlay itself.
+ * Tracks the incoming links of each peer in mode {@code game} ({@link WiringGame}), in which peers choose their links
+ * in turn. It records which peer opened each link, and when. Some neighbour selection policies read this information,
+ * or use it to decide which incoming links to accept. If no policy in the simulation needs it, no instance is created,
+ * because the information takes more memory than the overlay itself.
  */
 final class GameInLinks {
 

@@ -15,9 +15,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the current links of all peers in mode {@code game} ({@link WiringGame}). It stores the neighbours that each
- * peer has chosen ({@link Wiring}), and keeps the resulting directed graph with the true link costs ({@link Overlay})
- * up to date. If some peers lie about their costs, it also keeps the graph that the announcements describe.
+ * Holds the current links of all peers in mode {@code game} ({@link WiringGame}), in which peers choose their links in
+ * turn. It stores the neighbours that each peer has chosen ({@link Wiring}), and keeps the resulting directed graph
+ * with the true link costs ({@link Overlay}) up to date. If some peers lie about their costs, it also keeps the graph
+ * that the announcements describe.
  *
  * <p>A link that carries traffic in both directions appears in the graph as two edges, each with its own cost.
  */

@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the path costs of the overlay after each round (<em>epoch</em>) of mode {@code game} ({@link WiringGame}),
- * and selects the method by the size of the overlay. In a small overlay it computes the paths from all peers, although
- * {@link EstimatedEpochs} may estimate the early rounds. In a {@linkplain GameConfig#large large} overlay,
- * {@link SampledEpochs} computes the paths from only a sample of the peers.
+ * in which peers choose their links in turn. The method depends on the size of the overlay. In a small overlay, this
+ * class computes the paths from all peers, although {@link EstimatedEpochs} may estimate the early rounds. In a
+ * {@linkplain GameConfig#large large} overlay, {@link SampledEpochs} computes the paths from only a sample of the
+ * peers.
  */
 final class GameMeasure {
     private final GameConfig config;

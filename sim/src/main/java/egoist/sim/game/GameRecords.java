@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Assigns timestamps to the custom measurements that a user's policy records in mode {@code game} ({@link WiringGame}),
- * and passes the measurements to a {@link RecordSink}, which needs timestamps that never decrease.
+ * in which peers choose their links in turn. The timestamps must never decrease.
  *
  * <p>A value recorded in a timer callback gets the time at which the timer was due. A value recorded during a peer's
  * turn gets the time of that turn. However, all turns of a round run before the timers that fall due in that round.

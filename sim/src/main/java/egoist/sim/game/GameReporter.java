@@ -1,10 +1,10 @@
 package egoist.sim.game;
 
 /**
- * Sends progress reports from a simulation in mode {@code game} ({@link WiringGame}) to a listener ({@link GameWatch}).
- * It holds the values that stay the same throughout the simulation, such as the planned number of rounds and the number
- * of peers. Callers therefore pass only the current round and turn, and this record builds the complete
- * {@link GameProgress}.
+ * Reports the progress of a simulation to a listener ({@link GameWatch}). It is used in mode {@code game}
+ * ({@link WiringGame}), in which peers choose their links in turn, round after round. This record holds the values that
+ * stay the same throughout the simulation, such as the planned number of rounds and the number of peers. Callers
+ * therefore pass only the current round and turn, and this record builds the complete {@link GameProgress}.
  *
  * @param even see {@link GameProgress#even}
  */

@@ -14,8 +14,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enforces each peer's maximum number of links in mode {@code game} ({@link WiringGame}) when the policies cannot be
- * relied on to do so. For example, a policy knows only its own limit, but peers in another group may have a lower one.
+ * Enforces each peer's maximum number of links in mode {@code game} ({@link WiringGame}), in which peers choose their
+ * links in turn. It is needed when the policies cannot enforce the limits themselves. For example, a policy knows only
+ * its own limit, but peers in another group may have a lower one.
  *
  * <p>A peer that has reached its limit refuses new incoming links, except those of the ring that keeps the overlay
  * connected ({@link egoist.protocol.policy.RingDonation}). A peer that is over its limit at the end of a round closes

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates the path costs of a {@linkplain GameConfig#large large} overlay after each round (<em>epoch</em>) of mode
- * {@code game}, by computing the paths from only a sample of the peers. The final rounds give the reported cost, and
- * use the full sample size that {@code game.sources} sets. Earlier rounds appear only in the time series, and use at
- * most eight peers.
+ * {@code game}, in which peers choose their links in turn. It computes the paths from only a sample of the peers. The
+ * final rounds give the reported cost, and use the full sample size that {@code game.sources} sets. Earlier rounds
+ * appear only in the time series, and use at most eight peers.
  *
  * <p>The first round with the full sample is measured with both samples. All earlier estimates are multiplied by the
  * ratio of those two results, so that the time series has no jump.

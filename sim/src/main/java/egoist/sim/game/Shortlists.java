@@ -23,11 +23,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Speeds up large overlays in mode {@code game} ({@link WiringGame}) by offering a peer's policy only a short list of
- * candidate neighbours, instead of computing the link cost to every peer. The list has the current neighbours, some
- * random peers, the next peer by id, and as many nearest peers as the policy needs
- * ({@link WiringPolicy#nearestNeeded}). The policy chooses as it would among all peers, except that its random links
- * are drawn from the list.
+ * Speeds up large overlays in mode {@code game} ({@link WiringGame}), in which peers choose their links in turn. It
+ * offers a peer's policy only a short list of candidate neighbours, so that the link costs to all other peers need not
+ * be computed. The list has the current neighbours, some random peers, the next peer by id, and as many nearest peers
+ * as the policy needs ({@link WiringPolicy#nearestNeeded}). The policy chooses as it would among all peers, except that
+ * its random links are drawn from the list.
  *
  * <p>This class is not thread-safe, and each policy input that it returns is valid only until the next call.
  */

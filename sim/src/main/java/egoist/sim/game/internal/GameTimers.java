@@ -14,9 +14,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the pending timers that the peers' policies have set in mode {@code game} ({@link egoist.sim.game.WiringGame}).
- * That mode has no event queue, so the simulation polls this class for due timers between the peers' turns. Timers are
- * returned in the order of their times, and timers with equal times in the order of their peers' ids.
+ * Holds the pending timers that the peers' policies have set in mode {@code game} ({@link egoist.sim.game.WiringGame}),
+ * in which peers choose their links in turn. That mode has no event queue, so the simulation polls this class for due
+ * timers between the peers' turns. Timers are returned in the order of their times, and timers with equal times in the
+ * order of their peers' ids.
  */
 public final class GameTimers {
     private final Map<Integer, Timers> byPeer = new HashMap<>();

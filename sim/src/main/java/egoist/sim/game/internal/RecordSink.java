@@ -2,8 +2,9 @@ package egoist.sim.game.internal;
 
 /**
  * Receives the custom measurements that a user's neighbour selection policy records during a simulation in mode
- * {@code game} ({@link egoist.sim.game.WiringGame}). Each measurement is a named number, together with the peer that
- * recorded it and the simulated time. Calls never overlap, so an implementation needs no locking.
+ * {@code game} ({@link egoist.sim.game.WiringGame}), in which peers choose their links in turn. Each measurement is a
+ * named number, together with the peer that recorded it and the simulated time. Calls never overlap, so an
+ * implementation needs no locking.
  */
 @FunctionalInterface
 public interface RecordSink {
