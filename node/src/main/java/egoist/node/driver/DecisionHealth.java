@@ -2,7 +2,12 @@ package egoist.node.driver;
 
 import egoist.config.InvalidProgramException;
 
-/** Tracks whether the policy fails or hangs, for the node's status. Safe for use by many threads. */
+/**
+ * Tracks whether the calls to a node's neighbour selection policy succeed, so that the node's status can warn the
+ * operator about a broken policy. It produces a one-line warning if the latest call threw an exception, or if the
+ * current call has been running for ten seconds or more. The next successful call clears the warning. This class is
+ * thread-safe.
+ */
 final class DecisionHealth {
     /** Built-in policies decide within a second among as many members as a node accepts. */
     private static final long SLOW_MICROS = 10_000_000;

@@ -1,8 +1,11 @@
 package egoist.node.driver;
 
 /**
- * Tracks the maximum of recent values, where each value decays linearly to zero. One thread writes; any thread may
- * read.
+ * Tracks the largest recent value of a measurement. The stored peak decays linearly to zero over a fixed time, and a
+ * new value replaces it if that value is at least as large as the decayed peak. {@link PeerDriver} uses this class to
+ * report how late its timers have recently fired.
+ *
+ * <p>Only one thread may add values, but any thread may read the peak.
  */
 final class FadingPeak {
     private final long fadeMicros;

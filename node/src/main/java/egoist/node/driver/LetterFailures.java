@@ -4,8 +4,13 @@ import egoist.config.InvalidProgramException;
 import java.util.function.IntFunction;
 
 /**
- * Remembers the latest letter on which the policy failed. A call that succeeds proves nothing about other letters, and the sender
- * is ignored for the rest of the epoch, so only time ends the warning. Safe for use by many threads.
+ * Produces the warning in a node's status when a user's policy throws an exception while handling a message from the
+ * policy of another node. The code calls such a message a {@link egoist.protocol.message.Letter}. The warning names the
+ * sender and the latest error.
+ *
+ * <p>A later successful call does not clear the warning, because the policy may still fail on other messages. Instead,
+ * the warning expires after five <em>epochs</em> without a failure. An epoch is the interval at which the node
+ * reconsiders its links. This class is thread-safe.
  */
 final class LetterFailures {
     private static final int EPOCHS_SHOWN = 5;

@@ -12,8 +12,11 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Runs a policy's rule for in-links on a thread of its own. A request that the rule has not answered in time is decided
- * by the limit on links alone, so a slow or broken rule delays no handshake for longer.
+ * Asks a policy whether to accept a link that another node wants to open to this node, if the policy has a rule for
+ * that ({@link InLinkRule}). The rule may be a user's code, so it runs on a thread of its own.
+ *
+ * <p>If the rule throws or has not answered within 250 ms, the request is decided only by the limit on the number of
+ * links. A slow or broken rule therefore cannot delay a new link for longer than that.
  */
 final class LinkScreen {
     /** Well below the time after which a peer repeats its request. */

@@ -4,9 +4,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * A clock that stops while this process is stalled. A thread that does nothing else reads it several times a second, so a
- * long gap between two readings is a stall, and never a slow input. Every reading checks for such a gap, because any thread may
- * be the first to run after a stall. Thread-safe.
+ * The clock for the protocol's timeouts. It stands still while the whole process is paused, for example by garbage
+ * collection, so that the node does not mistake its own pause for the failure of other nodes.
+ *
+ * <p>A dedicated thread reads the clock four times a second. A much longer gap between two readings therefore means a
+ * pause, and is subtracted from the time. Every reading checks for such a gap, because any thread may be the first to
+ * run after a pause. This class is thread-safe.
  */
 final class PeerClock {
     private static final long TICK_MICROS = 250_000;

@@ -39,12 +39,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the peer on a single thread and serves as its {@link Environment}. The thread takes the next input from a
- * bounded inbox, or waits for the next timer. A second thread computes rewiring decisions, whose results return as
- * inputs.
+ * The event loop that runs the protocol code ({@link egoist.protocol.Peer}) of a real node. A single thread takes the
+ * next input from a bounded queue, or waits for the next timer, and calls the peer, which therefore needs no locks. The
+ * peer sends messages and sets timers through this class, which implements {@link Environment}. The policy that chooses
+ * the links runs on another thread, and its results return through the queue.
  *
- * <p>The peer's clock stops while this process is stalled, for example by a long garbage collection or a suspended
- * machine. Otherwise the peer would mistake its own stall for silence of the other nodes and declare them failed.
+ * <p>The peer's clock stands still while this process is paused, for example by a long garbage collection or a
+ * suspended machine. Otherwise the peer would mistake its own pause for silence of the other nodes, and declare them
+ * failed.
  *
  * @hidden
  */

@@ -15,7 +15,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Calls one policy on threads of its own, and tracks its health. The answers return to the peer as inputs. */
+/**
+ * Runs a node's neighbour selection policy ({@link WiringPolicy}) on background threads, so that a slow policy cannot
+ * block the event loop ({@link PeerDriver}). The event loop queues a request, and the links that the policy chooses
+ * come back to the event loop as a new input.
+ *
+ * <p>If the policy throws an exception, the node keeps its current links and asks again later. This class also produces
+ * the warning for the node's status when the policy fails or hangs.
+ */
 final class PolicyRunner {
     private static final long SLOW_RECEIVE_MICROS = 2_000_000;
 

@@ -1,7 +1,11 @@
 /**
- * The event loop that runs the peer. {@link egoist.node.driver.PeerDriver} has one thread that makes every call to
- * the peer, which therefore needs no locks. A second runs the wiring policy, a third detects stalls for {@code PeerClock}, and a
- * fourth runs the rule for in-links if the policy has one. Other threads only queue inputs.
+ * The event loop that runs the protocol code (the <em>peer</em>) of a real node. Start reading at
+ * {@link egoist.node.driver.PeerDriver}.
+ *
+ * <p>One thread makes every call to the peer, which therefore needs no locks. All other threads only queue inputs for
+ * that thread. A second thread runs the neighbour selection policy ({@code PolicyRunner}), and a third detects pauses
+ * of the whole process ({@code PeerClock}). If the policy has a rule for accepting incoming links, a fourth thread runs
+ * that rule ({@code LinkScreen}).
  */
 @NullMarked
 package egoist.node.driver;

@@ -9,7 +9,12 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Stands between a node and its state machine, so that an experiment or a test can configure and observe the peer. */
+/**
+ * Hooks through which a test, or the simulator's mode {@code live}, controls and observes the protocol code inside a
+ * real node. An implementation can intercept the messages and timers of the {@link Peer}, supply a peer with its own
+ * configuration, and watch the packets of published messages. Nodes in production use {@link #NONE}, which changes
+ * nothing.
+ */
 @FunctionalInterface
 public interface Harness {
     /** The harness of a node in production, which changes nothing. */

@@ -3,8 +3,11 @@ package egoist.node.driver.internal;
 import egoist.protocol.forwarding.internal.Packet;
 
 /**
- * Sees the packets with which a node spreads published messages. Partners and sources have their local ids. The methods
- * run on several threads, but one at a time, and must return quickly.
+ * A callback that sees the packets in which a node receives and forwards published messages, for example to measure
+ * delivery times or to drop packets in an experiment. Other nodes are identified by the small integers that this node's
+ * protocol code uses for them.
+ *
+ * <p>The methods may be called on different threads, but never concurrently. They must return quickly.
  */
 public interface PacketObserver {
     /** Called for each packet from a partner, before the node acts on it. */

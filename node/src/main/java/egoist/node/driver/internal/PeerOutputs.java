@@ -7,7 +7,9 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * The receivers of what a driver's peer does.
+ * The callbacks through which a node's event loop ({@link egoist.node.driver.PeerDriver}) passes the output of the
+ * protocol code to the rest of the node. They receive the messages to send, the changes of links, the time that each
+ * choice of links took, and any exception from the protocol code or its policy.
  *
  * @param sender sends the peer's messages without blocking
  * @param linkChanges receives the changes of the peer's own links, on the peer's thread

@@ -1,4 +1,10 @@
-/** Lets an experiment run its own peer in a node. Not part of the API. */
+/**
+ * The types through which the rest of a node, or an experiment, configures the event loop that runs the peer. Start
+ * reading at {@link egoist.node.driver.internal.PeerSetup}, which says what the event loop runs, and
+ * {@link egoist.node.driver.internal.PeerOutputs}, which receives its output.
+ * {@link egoist.node.driver.internal.Harness} lets an experiment run its own peer inside a node. These types are not
+ * part of the public API.
+ */
 @NullMarked
 package egoist.node.driver.internal;
 
