@@ -24,8 +24,12 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Publishes events to a node's listeners: the transport's events, and those derived by comparing consecutive snapshots
- * of the node.
+ * Sends events to the listeners that are registered with a {@link Node}, such as its log and its metrics. Some events
+ * come directly from the node's components, for example a refused connection. This class derives the others, such as
+ * the arrival of a new member, by comparing consecutive snapshots of the node's state ({@link NodeSnapshot}). It also
+ * keeps the list of the node's current problems.
+ *
+ * <p>Despite its name, this class has no part in sending link-state announcements.
  */
 final class Announcer implements Reporter {
     private final CopyOnWriteArrayList<NodeListener> listeners =

@@ -9,8 +9,12 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
- * Records how early each partner brings published messages, for a policy that scores its neighbours by that. While the
- * overlay carries no messages, such a policy estimates the times from the link state instead, unless it reads silence. Thread-safe.
+ * Records when each neighbour delivers each published message to this node. Some neighbour selection policies need
+ * these times, because they keep the neighbours that deliver first.
+ *
+ * <p>If no message has arrived for ten minutes, this class gives the policy no times, and the policy estimates them
+ * from the announced link costs instead. A policy can turn that fallback off by declaring
+ * {@link egoist.protocol.policy.Reads.Input#SILENCE}. This class is thread-safe.
  */
 final class DeliveryScores implements PacketObserver {
     /** The time after the last message at which the policy returns to its estimates. */

@@ -10,7 +10,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Takes the parts of a node out of the overlay, in an order that lets each finish its traffic. */
+/**
+ * Carries out the graceful shutdown of a node that leaves the overlay, in an order that lets traffic in progress
+ * finish. It first stops accepting new application connections, and waits for a neighbour to confirm the messages that
+ * this node has published. It then announces the departure and keeps forwarding for the configured time. Finally it
+ * resets the remaining application connections and flushes its send queues.
+ */
 record Departure(Streams streams, NodeTopics topics, PeerDriver driver, NodeTransport transport, Announcer announcer) {
     private static final long FLUSH_MILLIS = 200;
 

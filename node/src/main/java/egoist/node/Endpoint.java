@@ -7,7 +7,8 @@ import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 
 /**
- * The address of a node: {@code host:port}, {@code [::1]:port}, or a host alone for the default port.
+ * The network address of a node: a host name or IP address, and a port. As text it is written {@code host:port}, or
+ * {@code [::1]:port} for an IPv6 address. A host without a port stands for the default port, 61223.
  *
  * @param host a name or an address, IPv6 without brackets
  * @param port 0 to 65535; 0 lets the system choose

@@ -9,7 +9,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
 /**
- * Turns file exceptions into readable messages. The JDK's messages often contain only the file name.
+ * Turns an {@code IOException} from a file operation into a message that a user can understand, such as "node.yaml:
+ * permission denied". This is needed because the message of the JDK's exception often contains only the file name, and
+ * leaves the reason to the exception's class.
  *
  * @hidden
  */

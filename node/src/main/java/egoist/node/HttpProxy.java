@@ -9,7 +9,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP proxy through which a node makes its TCP connections to other nodes, with the method {@code CONNECT}.
+ * The settings of an HTTP proxy, for a node on a network that allows outgoing connections only through such a proxy.
+ * The node then opens its TCP connections to other nodes as tunnels, with the HTTP method {@code CONNECT}. Hosts that
+ * are listed as exceptions are contacted directly.
  *
  * @param address the proxy's address
  * @param credentialsFile the file that holds {@code USER:PASSWORD} for Basic authentication, or null

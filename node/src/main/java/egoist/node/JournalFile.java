@@ -16,9 +16,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the journal of a peer's inputs to a rotating set of files. The journal rotates at startup and whenever the
- * current file reaches its size limit: older pieces are renamed as {@link JournalPieces} specifies, and the oldest is
- * deleted. If a write fails or the file stalls, that is reported and journaling stops, but the node keeps running.
+ * Writes a node's <em>journal</em> to disk. The journal is a log of every input to the protocol code, from which
+ * {@code egoist sim replay} can reproduce the node's decisions ({@link egoist.journal.JournaledPeer}).
+ *
+ * <p>The log is rotated at startup and whenever the current file reaches its size limit. Older files are then renamed
+ * as {@link JournalPieces} specifies, and the oldest is deleted. If a write fails or takes too long, this class reports
+ * the problem and stops writing the journal, but the node keeps running.
  */
 final class JournalFile implements AutoCloseable {
     /** The maximum total size of all journal files (pieces), in bytes. */

@@ -9,7 +9,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the graph of a snapshot's links once, and only if a path is needed. Thread-safe. */
+/**
+ * Supplies the graph of the overlay's current links ({@link LinkGraph}), in which a node searches for a path to another
+ * member. The graph is built from the latest snapshot of the node's state ({@link NodeSnapshot}). It is built only when
+ * a caller asks for it, and is then cached until there is a newer snapshot. This class is thread-safe.
+ */
 final class LatestLinks implements Supplier<LinkGraph> {
     private final Supplier<? extends @Nullable NodeSnapshot> snapshot;
     private final PathAlgebra algebra;

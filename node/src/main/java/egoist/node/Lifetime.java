@@ -6,7 +6,14 @@ import egoist.node.transport.WallClock;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Maintains the data directory during one run of a node, on its own thread so that a slow disk cannot block the peer. */
+/**
+ * Does the periodic disk work of a running node, on a separate thread so that a slow disk cannot block the protocol.
+ * Once a second, it makes sure that the node holds the lock on its data directory, and lets the code for published
+ * messages update its files in that directory.
+ *
+ * <p>It also creates the node's clock, and keeps an upper bound of the node's timestamps on disk ({@link StoredTime}).
+ * After a restart, the node can therefore continue with later timestamps, even if the system clock was set back.
+ */
 final class Lifetime {
     private static final long POLL_MILLIS = 1000;
 

@@ -10,8 +10,12 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Makes the events of opened and closed links, with the causes of a simulation's history. The peer's reports wait for
- * the next snapshot, which shows whether a far end has left. Used on the peer's thread.
+ * Creates the events that tell a node's listeners that an overlay link has opened or closed, and why. The reasons have
+ * the same names as in the simulator's event log ({@link OverlayEvent.Cause}).
+ *
+ * <p>A change that the protocol code reports is held back until the next snapshot of the node's state
+ * ({@link NodeSnapshot}), because only the snapshot shows whether the link closed because the other node left. Only the
+ * thread that runs the protocol code may use this class.
  */
 final class LinkEvents {
     private final List<Change> reported = new ArrayList<>();

@@ -12,8 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The operator's rules for links: nodes to exclude, and biases on measured costs. A rule names a node by the first digits of
- * its id, or by the name that the node chose.
+ * The operator's restrictions on which neighbours a node chooses. The setting {@code links.exclude} lists nodes that
+ * this node never chooses as neighbours or relays. The setting {@code links.bias} adjusts the measured cost of the
+ * links to certain nodes. For example, {@code n3=+20ms} makes node n3 look 20 ms farther away.
+ *
+ * <p>A rule identifies a node by its name, or by the first digits of its id. Instances are immutable.
  */
 public final class LinkRules {
     /** The empty set of rules, which excludes no node and changes no cost. */

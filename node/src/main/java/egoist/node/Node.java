@@ -52,7 +52,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A running node: one peer, its links and its threads. Safe for use by many threads. */
+/**
+ * A running member of an overlay, and the entry point for embedding one in a Java program. A node connects to other
+ * nodes, measures the network, and chooses its neighbours by its policy. Through the node, an application can publish
+ * and subscribe to messages, and read the state of the overlay.
+ *
+ * <p>Create a node with {@link #start(NodeSettings)}. Stop it with {@link #leave(Duration)}, which notifies its
+ * neighbours, or with {@link #close}, which does not. All methods are thread-safe.
+ */
 public final class Node implements NodeView, AutoCloseable {
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(3);
 

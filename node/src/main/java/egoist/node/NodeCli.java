@@ -7,7 +7,12 @@ import egoist.node.cli.HangUps;
 import egoist.node.cli.NodeCommand;
 import egoist.node.log.internal.LogSetup;
 
-/** Entry point of {@code egoist node}. */
+/**
+ * The {@code main} class of the command {@code egoist node}. It passes the arguments to {@link NodeCommand}, which
+ * parses them and runs the subcommand, and then exits with the subcommand's exit code. For the long-running subcommands
+ * {@code start} and {@code bootstrap}, it first installs a handler for SIGHUP, and moves the writing of log output to a
+ * background thread.
+ */
 public final class NodeCli {
     private NodeCli() {}
 

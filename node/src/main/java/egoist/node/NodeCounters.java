@@ -8,7 +8,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Thread-safe counters of the transport. Their keys come from small fixed sets, so they can serve as metric labels.
+ * Counts a node's network activity for its status and its Prometheus metrics: the bytes sent and received for each type
+ * of message, the TLS handshakes by their result, and the rejected inputs by their reason. The names of the types,
+ * results and reasons come from small fixed sets, so they are safe to use as metric labels. This class is thread-safe.
  *
  * @hidden
  */

@@ -10,7 +10,9 @@ import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All settings of a {@link Node}. Create them with {@link #of} and change them with the {@code with} methods.
+ * The settings with which a Java program starts a {@link Node}: the overlay to join, the addresses to listen on and to
+ * advertise, the node's credentials, its neighbour selection policy, and its limits. Create the settings with
+ * {@link #of}. The record is immutable, so each {@code with} method returns a changed copy.
  *
  * @param role whether the node is an ordinary member or a bootstrap node
  * @param overlay the name of the overlay; nodes of different overlays reject each other
@@ -21,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param bootstraps the nodes to join through, tried in turn; empty to wait for others to connect
  * @param dataDirectory the directory for state kept between runs, such as the known nodes
  * @param credentials the node's identity and its rules for admitting others
- * @param peer the configuration of the protocol peer
+ * @param peer the neighbour selection policy, the number of links, the metric and the protocol's parameters
  * @param limits the resource limits
  * @param underlay emulated network conditions; {@link Underlay#REAL} in production
- * @param journal the file that records the peer's inputs, or null
- * @param hidden whether other members must ask this node to call back instead of dialling it
+ * @param journal the file that logs all inputs of the protocol code for a later replay, or null
+ * @param hidden whether this node is behind a NAT or firewall, so that other members must ask it to connect to them
  * @param httpProxy the proxy through which this node dials other nodes, or null
  * @param messages how the node forwards published messages, and the limits on them
  */

@@ -31,14 +31,18 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable snapshot of a node's state, in terms of global ids. The peer's thread creates it, and any thread may
- * read it.
+ * An immutable copy of a node's state at one moment: the members that it knows, its links, and its link-state database.
+ * Only one thread may access the protocol code. That thread creates the snapshots, so that all other threads, such as
+ * those of the HTTP API, can read the state without locking.
+ *
+ * <p>A snapshot identifies nodes by their overlay-wide ids ({@link GlobalId}), not by the small integers that the
+ * protocol code uses.
  *
  * @param peer the status of the peer
  * @param members all known members, this node first
  * @param links the outgoing links, then the incoming links
- * @param database the latest announcement of each origin
- * @param ringLinks the number of announced links that belong to the ring
+ * @param database the latest link-state announcement of each node
+ * @param ringLinks the number of announced links that serve only to keep the overlay connected
  * @param notReady the reason why the node is not ready, or empty
  */
 record NodeSnapshot(

@@ -7,7 +7,11 @@ import egoist.node.topic.StoreLimits;
 import egoist.node.view.NodeListener;
 import java.io.IOException;
 
-/** Starts a node so that a failure leaves no port, thread or lock behind. */
+/**
+ * Carries out the steps of starting a {@link Node}: it opens the data directory, creates the node, and starts its
+ * threads. If any step fails, it undoes the earlier steps, so that no open port, running thread or lock on the data
+ * directory is left behind. The {@code start} methods of {@code Node} call this class.
+ */
 final class NodeStart {
     private NodeStart() {}
 

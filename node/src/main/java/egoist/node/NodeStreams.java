@@ -10,7 +10,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Creates a node's {@link Streams}, and unpins names: a name in a rule stays bound to one member's key until it is released. */
+/**
+ * Creates the component that carries the TCP and UDP traffic of applications over the overlay ({@link Streams}), and
+ * connects it to the other parts of a node.
+ *
+ * <p>It also implements the operator's request to forget a member's name. When an access rule names a member, the node
+ * binds that name to the member's key at first use, so that no other node can take over the name. Forgetting the name
+ * removes that binding, for example after a machine has been replaced.
+ */
 final class NodeStreams {
     private NodeStreams() {}
 

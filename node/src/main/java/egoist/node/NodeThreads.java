@@ -10,11 +10,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates and supervises the threads of a node.
+ * Creates the threads of a node, and keeps an exception from silently ending one. There are two kinds of thread.
  *
- * <p>A <em>standing thread</em> repeats a round of work until it is stopped. A failed round is reported and followed
- * by a back-off that grows from 5 ms to 1 s, so that an error neither kills the thread nor makes it spin. A
- * <em>task</em> runs once on its own thread, and is rejected if the system cannot create one.
+ * <p>A long-lived thread ({@link NodeThreads.Standing}) repeats a piece of work until it is stopped. If the work
+ * throws, the error is reported, and the thread tries again after a pause that grows from 5 ms to 1 s. An error
+ * therefore neither kills the thread nor makes it spin.
+ *
+ * <p>A <em>task</em> runs once, on a thread of its own. If the operating system cannot create another thread, the task
+ * is rejected.
  *
  * @hidden
  */

@@ -30,8 +30,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates and holds the state machine that a node runs: a peer, with a journal if one is configured, or a bootstrap
- * node's member list.
+ * Creates and holds the protocol state machine that a node runs. For an ordinary node, that is a {@link Peer}, which
+ * measures the network and chooses links. If the node is configured to log its inputs for a later replay, the peer is
+ * wrapped in a {@link JournaledPeer}. For a bootstrap node, the state machine is a {@link Bootstrap}, which only gives
+ * joining nodes a list of members.
+ *
+ * <p>This class also holds the current neighbour selection policy, and takes snapshots of the state machine for other
+ * threads.
  */
 final class OwnMachine {
     private final NodeSettings settings;

@@ -17,8 +17,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 
 /**
- * Supplies the round-trip times needed to choose relays: this node's own measurements, and those of other members,
- * which are requested directly without involving the peer.
+ * Supplies the round-trip times that a node needs in order to choose a relay for application traffic. The time from
+ * this node to a possible relay comes from this node's own pings. The time between two other members is requested from
+ * one of those members. This class sends such requests and matches the replies to them, without involving the code that
+ * chooses overlay links.
  */
 final class PeerDistances implements Distances {
     private static final int MAX_UNANSWERED = 64;

@@ -24,8 +24,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Gives a running peer another policy and k, after a trial in which that policy has chosen links that are not opened. No
- * call can end a Java policy's loop, so a refusal stands until the settings or the program change, or the operator reloads. Thread-safe.
+ * Switches a running node to another neighbour selection policy or number of links. The new policy first gets a test
+ * run, in which it chooses links that are not opened. If the policy throws or takes over ten seconds, it is refused,
+ * and the old policy stays in use.
+ *
+ * <p>Java cannot stop a thread that is stuck in a loop, so repeated test runs could pile up such threads. A refused
+ * policy is therefore not tested again until its settings or its code change, or the operator reloads the
+ * configuration. This class is thread-safe.
  */
 final class PolicyChange {
     /** The time after which the status reports that a policy hangs. */

@@ -10,9 +10,12 @@ import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides whether a node is ready to serve its overlay. A joining node becomes ready when it has all its links and has
- * measured all members, or when it has a link and stops making progress, so that unresponsive members cannot delay it
- * forever. A ready node stays ready as long as it has a link, even while other members restart, sleep or refuse it.
+ * Decides whether a node reports itself as ready, for example at the HTTP endpoint {@code /readyz}. A joining node
+ * becomes ready when it has all its links and has measured the cost to every member. So that unresponsive members
+ * cannot delay that forever, a node with at least one link also becomes ready after 15 seconds without progress.
+ *
+ * <p>A ready node stays ready as long as it has any link, and for ten seconds after losing the last one. Restarts of
+ * other members therefore do not affect its readiness.
  */
 final class Readiness {
     /** The time without progress after which a joining node with a link counts as ready. */

@@ -6,8 +6,10 @@ import egoist.protocol.LinkBias;
 import egoist.protocol.metric.Metrics;
 
 /**
- * Looks up the operator's exclusions and cost biases for a node by its local id, the small integer by which the
- * protocol code identifies that node.
+ * Looks up, for the protocol code, whether the operator has excluded a member from this node's links, or has adjusted
+ * the cost of the link to that member ({@link LinkRules}). The operator's rules identify a member by its name or id,
+ * whereas the protocol code identifies it by a small integer, its <em>local id</em>. This class translates between the
+ * two. The rules can be replaced while the node runs.
  */
 final class RuleBook {
     private final NodeTransport transport;

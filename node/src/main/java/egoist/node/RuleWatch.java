@@ -9,7 +9,12 @@ import egoist.node.view.NodeProblem;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reports the warnings about the operator's link, stream and topic rules as problems. */
+/**
+ * Checks the member names in the operator's configuration against the actual members of the overlay. It covers the
+ * settings that exclude or bias links, expose and forward ports, and accept published messages. If a name there may not
+ * refer to the intended member, for example because of a typo, this class adds a warning to the node's list of problems
+ * ({@link NodeProblem}).
+ */
 final class RuleWatch {
     private final Reporter reporter;
 

@@ -17,7 +17,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Takes snapshots of the peer on its thread when they are due, and holds the latest one for all other threads. */
+/**
+ * Takes periodic snapshots of a node's state ({@link NodeSnapshot}), and holds the latest one for other threads to
+ * read. The snapshots are taken on the thread that runs the protocol code, because no other thread may access that
+ * code.
+ *
+ * <p>A snapshot is normally taken once a second, and up to four times a second while the node is not ready or its links
+ * are changing. After each snapshot, {@link Announcer} reports the differences from the previous one as events.
+ */
 final class SnapshotKeeper {
     /** The minimum interval between snapshots while the node is not ready or its links have changed. */
     private static final long SNAPSHOT_MICROS = 250_000;

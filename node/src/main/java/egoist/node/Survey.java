@@ -17,8 +17,11 @@ import java.util.Map;
 import java.util.Queue;
 
 /**
- * Collects the link costs that all members have measured, querying a few members at a time. API requests trigger a
- * survey, but at most once every few seconds, so that API clients cannot cause unlimited traffic.
+ * Builds the matrix of link costs between all members, for {@code egoist node measurements} and the HTTP API. It asks
+ * each member for the costs that the member has measured to all others, and waits for at most 16 members at a time.
+ *
+ * <p>An API request starts such a collection. The result is then reused for five seconds, so that API clients cannot
+ * cause unlimited traffic in the overlay.
  */
 final class Survey {
     private static final int MAX_PENDING = 16;

@@ -9,9 +9,9 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates threads for tasks that mostly block. On Java 24 and later they are virtual threads, which saves memory.
- * Earlier versions use platform threads, because there a virtual thread that blocks on a monitor pins its carrier
- * thread (JEP 491).
+ * Creates threads for tasks that spend most of their time blocked, for example on a socket. On Java 24 and later they
+ * are virtual threads, which saves memory. On earlier versions they are platform threads, because there a virtual
+ * thread that blocks in a {@code synchronized} block pins its carrier thread (JEP 491).
  */
 final class TaskThreads {
     private static final int FIRST_VERSION = 24;

@@ -9,8 +9,12 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards messages and other input from the network to the driver, the event loop that runs the peer. The driver is
- * created after the network transport, and input that arrives before the driver exists is dropped.
+ * Passes the messages that arrive from the network to the event loop that runs the protocol code ({@link PeerDriver}).
+ * This indirection is needed because the network transport is created before the event loop. Input that arrives before
+ * the event loop exists is dropped.
+ *
+ * <p>Replies in which other members report their measured link costs bypass the event loop. They go to the class that
+ * requested them, {@link PeerDistances} or {@link Survey}.
  */
 final class ToDriver implements Delivery {
     private final Announcer announcer;

@@ -5,8 +5,11 @@ import java.net.UnknownHostException;
 import java.util.concurrent.Semaphore;
 
 /**
- * Emulates network conditions between the nodes of one process, for demonstrations and tests, by delaying or dropping
- * outgoing datagrams and frames. Implementations must be thread-safe.
+ * Lets tests and demonstrations emulate a wide-area network between nodes that run in one process. Before a node sends
+ * a UDP datagram or a message on a TCP connection, it asks this interface whether to delay or drop the data. An
+ * implementation can also emulate firewalls, DNS and a wrong system clock.
+ *
+ * <p>Nodes in production use {@link #REAL}, which changes nothing. Implementations must be thread-safe.
  */
 public interface Underlay {
     /** The real network, with no added delay or loss. */

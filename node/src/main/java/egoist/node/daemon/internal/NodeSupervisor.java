@@ -32,8 +32,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a node serving as far as its machine allows. It waits for missing secrets, retries ports and programs, and replaces
- * the node when it needs another clock or its forwarding rule has loaded. One thread calls all methods except {@link #reload}.
+ * Keeps the node of {@code egoist node start} running despite temporary problems. It waits for missing key files, and
+ * retries busy ports and user code that failed to load.
+ *
+ * <p>It replaces the {@link Node} with a new one in two cases. First, the system clock may turn out to have been wrong
+ * at startup, which can make other members reject the node's timestamps. A running node cannot change its clock,
+ * because all its timers depend on it. Second, the user's rule for forwarding messages may have loaded late, and a node
+ * gets that rule only when it starts.
+ *
+ * <p>Any thread may call {@link #reload}. One thread calls all other methods.
  */
 final class NodeSupervisor implements AutoCloseable {
     /** The timeout for leaving the overlay, not counting the time to drain traffic. */
