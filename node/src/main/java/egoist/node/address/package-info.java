@@ -1,12 +1,12 @@
 /**
- * Address detection and name resolution.
+ * Finds out at which addresses other nodes can reach this node, and resolves the host names of other nodes.
  *
  * <ul>
- *   <li>{@link egoist.node.address.OwnEndpoints} chooses the endpoints that this node advertises, from
- *       {@code MachineAddresses} and from what other nodes report. {@link egoist.node.address.LocalNetwork} abstracts
- *       the kernel.
- *   <li>{@link egoist.node.address.Names} resolves the host names of other nodes on its own threads, so that a slow
- *       name server never blocks the peer.
+ *   <li>Start reading at {@link egoist.node.address.OwnEndpoints}, which chooses the addresses that this node
+ *       advertises. It uses the machine's own addresses ({@code MachineAddresses}), and the addresses from which other
+ *       nodes see this node connect. {@link egoist.node.address.LocalNetwork} is its interface to the operating system.
+ *   <li>{@link egoist.node.address.Names} resolves host names on threads of its own, so that a slow name server never
+ *       blocks the protocol.
  * </ul>
  */
 @NullMarked

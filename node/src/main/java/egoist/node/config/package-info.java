@@ -1,16 +1,17 @@
 /**
- * The configuration of a node.
+ * Defines, reads and validates the configuration of a node, which usually comes from the file {@code node.yaml}.
  *
  * <ul>
- *   <li>{@link egoist.node.config.NodeFormat} defines every key, with its default and description. Start there.
- *   <li>{@link egoist.node.config.NodeConfigReader} merges defaults, the YAML file, environment variables and flags
- *       into a {@link egoist.node.config.NodeConfig}; {@code NodeChecks} validates addresses, rules and combinations
- *       of settings.
+ *   <li>Start reading at {@link egoist.node.config.NodeFormat}, which defines every key, with its default and its
+ *       description.
+ *   <li>{@link egoist.node.config.NodeConfigReader} merges the defaults, the YAML file, environment variables and flags
+ *       into a {@link egoist.node.config.NodeConfig}. {@code NodeChecks} validates addresses, access rules and
+ *       combinations of settings.
  *   <li>{@link egoist.node.config.Secrets} loads the keys and passwords that the configuration refers to.
  * </ul>
  *
- * <p>A configuration is immutable and holds only the paths of secrets, so it is safe to print. The package starts no
- * threads.
+ * <p>A configuration is immutable. It holds only the paths of the files with secrets, so it is safe to print. The
+ * package starts no threads.
  */
 @NullMarked
 package egoist.node.config;

@@ -1,4 +1,7 @@
-/** Crash-safe writing of the files that a node keeps between runs; see {@link egoist.node.files.DurableFiles}. */
+/**
+ * Writes the files that a node keeps across restarts, in such a way that a crash or a power cut leaves either the old
+ * or the new version complete. Start reading at {@link egoist.node.files.DurableFiles}.
+ */
 @NullMarked
 package egoist.node.files;
 

@@ -1,19 +1,22 @@
 /**
- * The HTTP API for operators: health checks, metrics, versioned JSON, an event stream and the live map, on one port
- * (by default on loopback). Start at {@link egoist.node.http.StatusServer}.
+ * The HTTP API through which operators and programs use a running node. It serves health checks, Prometheus metrics,
+ * versioned JSON documents, a stream of events and a live map of the overlay. All are on one port, which by default
+ * listens only on the loopback interface. Start reading at {@link egoist.node.http.StatusServer}.
  *
  * <ul>
- *   <li>Requests: {@code Router} checks {@code HostNames} and the {@link egoist.node.http.Token}, then dispatches.
- *       {@code SlowClientLimits} and {@code AcceptPause} harden the JDK's server.
- *   <li>Content: {@code Documents}, {@code StreamDocuments} and {@code MeasurementsPage} build JSON; the
- *       {@code Metrics} classes serve Prometheus; {@code EventStreams} and {@code MapPage} serve events and the map.
- *   <li>Messages: {@code TopicRoutes} passes requests to {@code Publications} and {@code TopicStreams};
- *       {@code HeldSubscriptions} lets a subscriber continue on a new connection.
+ *   <li>Requests: {@code Router} checks the {@code Host} header against {@code HostNames}, checks the API's
+ *       {@link egoist.node.http.Token}, and then dispatches the request. {@code SlowClientLimits} and
+ *       {@code AcceptPause} protect the JDK's server from overload.
+ *   <li>Content: {@code Documents}, {@code StreamDocuments} and {@code MeasurementsPage} build the JSON documents. The
+ *       {@code ...Metrics} classes serve Prometheus, {@code EventStreams} serves the events, and {@code MapPage} serves
+ *       the map.
+ *   <li>Published messages: {@code TopicRoutes} passes requests to {@code Publications} for publishing, and to
+ *       {@code TopicStreams} for subscribing. {@code HeldSubscriptions} lets a subscriber continue on a new connection.
  * </ul>
  *
- * <p>Four worker threads handle requests, one thread polls the node every second, and each publisher, subscriber and client
- * of the event stream has its own thread. They access the node only through {@link egoist.node.view.NodeView} and
- * {@link egoist.node.http.Orders}.
+ * <p>Four worker threads handle requests, and one thread polls the node every second. Each publisher, each subscriber
+ * and each client of the event stream has a thread of its own. All these threads read the node only through
+ * {@link egoist.node.view.NodeView}, and change it only through {@link egoist.node.http.Orders}.
  */
 @NullMarked
 package egoist.node.http;

@@ -1,8 +1,10 @@
 /**
- * Publishing and subscribing on a node. Start at {@link egoist.node.topic.Topics}.
+ * The public API for publishing and subscribing to messages through a node. Start reading at
+ * {@link egoist.node.topic.Topics}.
  *
- * <p>A message travels over the overlay's links to the members that want it, signed by its source. Every member can
- * read it, but a node delivers to its applications only what its {@link egoist.node.stream.rule.TopicRules} allow.
+ * <p>The publishing node signs each message, which then travels over the overlay's links to the members that want its
+ * topic. Every member can read the message, but a node delivers to its own applications only the messages that its
+ * {@link egoist.node.stream.rule.TopicRules} allow.
  */
 @NullMarked
 package egoist.node.topic;

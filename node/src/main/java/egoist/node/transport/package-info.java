@@ -1,16 +1,22 @@
 /**
- * The transport between nodes: frames on TLS connections, UDP probes, and the validation of all input. All limits
- * assume a hostile network. Start at {@link egoist.node.transport.NodeTransport}.
+ * The network transport between nodes. It sends frames on TLS connections and probes over UDP, and validates all input.
+ * All its limits assume a hostile network. Start reading at {@link egoist.node.transport.NodeTransport}.
  *
- * <p>This package assembles the parts below {@code internal}, and offers them to the rest of the node:
- * {@link egoist.node.transport.LinkTransport} for the peer, {@link egoist.node.transport.Legs} for streams,
- * {@link egoist.node.transport.DatagramPort} for UDP forwards, and {@link egoist.node.transport.MessageLinks} for
- * published messages. The parts are, from the lowest: {@code socket}, {@code member}, {@code frame}, {@code admission},
- * {@code link}, {@code peer}, {@code probe} and {@code call}.
+ * <p>This package assembles the parts in the subpackages of {@code internal}. From the lowest layer upwards, those are
+ * {@code socket}, {@code member}, {@code frame}, {@code admission}, {@code link}, {@code peer}, {@code probe} and
+ * {@code call}. The rest of the node uses them through four classes:
  *
- * <p>One thread accepts connections, one receives datagrams and one does {@code Housekeeping}. Each connection has a
- * reader and a writer thread. A watchdog ({@code Deadlines}) closes sockets that miss a deadline, because no socket
- * option bounds a slow handshake or a blocked write. Sending never blocks the peer's thread.
+ * <ul>
+ *   <li>{@link egoist.node.transport.LinkTransport} for the protocol's messages.
+ *   <li>{@link egoist.node.transport.Legs} for the TCP connections of applications.
+ *   <li>{@link egoist.node.transport.DatagramPort} for the UDP datagrams of applications.
+ *   <li>{@link egoist.node.transport.MessageLinks} for published messages.
+ * </ul>
+ *
+ * <p>One thread accepts connections, one receives datagrams, and one does the periodic work ({@code Housekeeping}).
+ * Each connection has a reader thread and a writer thread. A watchdog ({@code Deadlines}) closes sockets that miss a
+ * deadline, because no socket option limits the time of a slow handshake or a blocked write. Sending never blocks the
+ * thread that runs the protocol.
  */
 @NullMarked
 package egoist.node.transport;

@@ -1,4 +1,8 @@
-/** UDP ports of a machine with several addresses, which the transport and the forwards share. */
+/**
+ * Handles UDP on a machine with several IP addresses, where a reply must come from the address to which the request was
+ * sent. The only class is {@link egoist.node.address.internal.UdpPort}, which both the node's own probes and the
+ * forwarded UDP ports use. It is not part of the public API.
+ */
 @NullMarked
 package egoist.node.address.internal;
 

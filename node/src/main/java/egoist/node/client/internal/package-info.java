@@ -1,7 +1,8 @@
 /**
- * Queries a running node from another process. {@code LocalNode} and {@code NodePresence} find the node from its files,
- * and {@code ApiClient} calls its HTTP API. {@code EventFollower}, {@code TopicFollower} and {@code TopicPublisher}
- * outlast its restarts.
+ * Lets a command such as {@code egoist node status} query a node that runs in another process. Start reading at
+ * {@link egoist.node.client.internal.ApiClient}, which calls the node's HTTP API. {@code LocalNode} and
+ * {@code NodePresence} find the API's address from the node's files. {@code EventFollower}, {@code TopicFollower} and
+ * {@code TopicPublisher} serve long-running commands, and reconnect when the node restarts.
  */
 @NullMarked
 package egoist.node.client.internal;

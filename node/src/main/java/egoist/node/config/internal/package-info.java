@@ -1,5 +1,7 @@
 /**
- * The sources of a command's configuration, for code that does not depend on the command line's parser.
+ * Lets code get a node's configuration without depending on the parser of the command line. The only type is
+ * {@link egoist.node.config.internal.ConfigSource}, which stands for a command's configuration file, environment
+ * variables and flags. It is not part of the public API.
  */
 @NullMarked
 package egoist.node.config.internal;

@@ -1,7 +1,11 @@
 /**
- * The process of {@code egoist node start}. {@code ServiceRun} waits for a signal or a request to leave, and meanwhile
- * polls {@code NodeSupervisor}, which starts the node and its {@code ApiPort} and retries what they lack.
- * Signal handlers and API threads call {@code Reload}, which is therefore thread-safe.
+ * The long-running process of {@code egoist node start}. Start reading at
+ * {@link egoist.node.daemon.internal.ServiceRun}, which waits for a signal or an API request to stop. While it waits,
+ * it polls {@code NodeSupervisor}, which starts the node and its HTTP API ({@code ApiPort}), and retries whatever has
+ * failed, such as opening a busy port.
+ *
+ * <p>{@code Reload} applies a changed configuration to the running node. Signal handlers and the threads of the API
+ * call it, so it is thread-safe.
  */
 @NullMarked
 package egoist.node.daemon.internal;

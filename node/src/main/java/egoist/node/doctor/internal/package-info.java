@@ -1,7 +1,8 @@
 /**
- * Finds and describes problems of a configuration or a running node. {@code Examination} holds the checks of
- * {@code egoist node doctor}, and {@code StartChecks} those that prevent a start. The {@code Notes} classes write the
- * warnings that several commands share.
+ * Finds problems in a node's configuration or in a running node, and describes them to the operator. Start reading at
+ * {@link egoist.node.doctor.internal.Examination}, which holds the checks of {@code egoist node doctor}.
+ * {@code StartChecks} finds the problems that would prevent a node from starting. The {@code ...Notes} classes write
+ * the warnings that several commands share.
  */
 @NullMarked
 package egoist.node.doctor.internal;

@@ -1,7 +1,11 @@
 /**
- * Adds machines to an overlay and removes them. An {@code Invitation} is the token that {@code invite} prints and
- * {@code join} reads. {@code NodeSetup} writes a node's files, starts it through {@code NodeRunner}, and undoes both
- * after a failure. {@code LocalAuthority} issues and revokes certificates.
+ * Implements the commands that add machines to an overlay and remove them, such as {@code egoist node invite},
+ * {@code join} and {@code remove}. Start reading at {@link egoist.node.fleet.internal.Invitation}, which is the token
+ * that {@code invite} prints and {@code join} reads.
+ *
+ * <p>{@code NodeSetup} writes a new node's files and starts the node through {@code NodeRunner}. If that fails, it
+ * undoes both steps. {@code LocalAuthority} issues and revokes certificates on the machine that holds the overlay's
+ * certificate authority.
  */
 @NullMarked
 package egoist.node.fleet.internal;

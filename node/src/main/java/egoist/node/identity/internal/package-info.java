@@ -1,7 +1,10 @@
 /**
- * What a certificate authority signs for its overlay: renewals, revocation lists and deployments. {@code AuthorityFolder} keeps
- * its records. Each member keeps the lists and deployments that it receives in a {@code SignedStore}, for which
- * {@code RevocationStore} and {@code DeploymentStore} supply the formats.
+ * Handles what an overlay's certificate authority signs: renewed certificates, revocation lists, and
+ * <em>deployments</em>, which are orders that all members switch to a given policy.
+ *
+ * <p>Start reading at {@link egoist.node.identity.internal.AuthorityFolder}, which keeps the certificate authority's
+ * files. Each member keeps the revocation lists and deployments that it receives in a {@code SignedStore}.
+ * {@code RevocationStore} and {@code DeploymentStore} supply the two file formats.
  */
 @NullMarked
 package egoist.node.identity.internal;

@@ -1,9 +1,12 @@
 /**
- * The operator's rules for streams, as immutable values with their parsers.
- * {@link egoist.node.stream.rule.StreamRules} holds each {@code Exposure} (a local service and the {@code Audience}
- * that may use it) and each {@code Forward} (a local port and its {@code Target}).
- * {@link egoist.node.stream.rule.TopicRules} has the same grammar for the sources of messages. {@code RuleText} and {@code Ports}
- * help to parse them. The package opens no sockets, and does not resolve names to members.
+ * The operator's settings for application traffic, as immutable values with their parsers. Start reading at
+ * {@link egoist.node.stream.rule.StreamRules}. It holds each {@code Exposure}, which is a local service with the
+ * members that may use it ({@code Audience}). It also holds each {@code Forward}, which is a local port with the remote
+ * service to which it leads ({@code Target}).
+ *
+ * <p>{@link egoist.node.stream.rule.TopicRules} uses the same syntax to say whose published messages the node accepts.
+ * {@code RuleText} and {@code Ports} help to parse the settings. The package opens no sockets, and does not resolve
+ * names to members.
  */
 @NullMarked
 package egoist.node.stream.rule;

@@ -1,4 +1,8 @@
-/** The wire format of the SOCKS 5 proxy (RFC 1928), through which local applications reach members by name. */
+/**
+ * The wire format of a node's SOCKS 5 proxy (RFC 1928), through which local applications reach the services of members
+ * by name. The only class is {@link egoist.node.stream.socks.SocksRequest}, which reads a request and writes the
+ * replies.
+ */
 @NullMarked
 package egoist.node.stream.socks;
 

@@ -1,7 +1,8 @@
 /**
- * Chooses the route of new streams to an exit. A {@link egoist.node.stream.way.Way} is a route, {@link
- * egoist.node.stream.way.WayChoice} compares measured routes, and {@link egoist.node.stream.way.RelayPauses} remembers which relays
- * to avoid. The classes are thread-safe, do no I/O, and get the time from their callers.
+ * Chooses whether a new application connection goes directly to another member or through one relay. Start reading at
+ * {@link egoist.node.stream.way.Way}, which represents such a route. {@link egoist.node.stream.way.WayChoice} compares
+ * measured routes, and {@link egoist.node.stream.way.RelayPauses} remembers which relays to avoid after a failure. The
+ * classes are thread-safe, do no I/O, and get the time from their callers.
  */
 @NullMarked
 package egoist.node.stream.way;

@@ -1,7 +1,7 @@
 /**
- * Ranks the routes to each destination, for streams and UDP flows. Not part of the API. {@link
- * egoist.node.stream.way.internal.RouteRanking} stores the measurements and compares routes. The classes do no I/O, and
- * get the time from their callers.
+ * Ranks the possible routes to each member for application traffic, by round-trip time, loss and throughput. Start
+ * reading at {@link egoist.node.stream.way.internal.RouteRanking}, which stores the measurements and compares the
+ * routes. The classes do no I/O, get the time from their callers, and are not part of the public API.
  */
 @NullMarked
 package egoist.node.stream.way.internal;

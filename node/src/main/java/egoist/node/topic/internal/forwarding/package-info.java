@@ -1,10 +1,13 @@
 /**
- * Carries batches between nodes, from an {@code Outbox} to an {@code Inbox}. This package knows neither the store nor subscribers.
+ * Carries published messages between nodes. A publishing node groups its messages into signed <em>batches</em>, which
+ * travel from its {@code Outbox} to the {@code Inbox} of each receiving node. This package knows nothing about
+ * subscribers or about storing messages on disk. Start reading at {@link egoist.node.topic.internal.forwarding.Engine}.
  *
  * <ul>
- *   <li>Forwarding: {@code Engine} runs the protocol's core ({@code Core}) on the links that {@code LinkWatch} sees.
- *       {@code Signer} signs a body and cuts it into chunks, and {@code Ingress} checks all that partners send.
- *   <li>Connections: {@code Lanes} holds a {@code Lane}, the send queue, for each partner. A {@code Channel} is one
+ *   <li>Forwarding: {@code Engine} runs the forwarding protocol ({@code Core}) over the overlay links that
+ *       {@code LinkWatch} reports. {@code Signer} signs a batch and cuts it into chunks, and {@code Ingress} checks
+ *       everything that neighbours send.
+ *   <li>Connections: {@code Lanes} holds a send queue ({@code Lane}) for each neighbour. A {@code Channel} is one
  *       connection, and {@code FrameEncoder} and {@code FrameDecoder} translate its frames.
  * </ul>
  */

@@ -1,6 +1,7 @@
 /**
- * The file {@code messages.db}. {@code Store} groups the work on the {@code Database} into transactions. This package knows
- * neither connections nor subscribers.
+ * Keeps a node's durable messages and persistent subscriptions in the SQLite file {@code messages.db}. Start reading at
+ * {@link egoist.node.topic.internal.store.Store}, which queues the work on the {@code Database} and groups it into
+ * transactions. This package knows nothing about connections or about the readers of subscriptions.
  */
 @NullMarked
 package egoist.node.topic.internal.store;

@@ -1,7 +1,8 @@
 /**
- * The formats of frames and probes, and the queues of frames. {@code Outbound} queues until a connection exists, and
- * {@code Outbox} queues per connection. Senders see connections only as {@code FrameLinks}, so their tests need no
- * sockets.
+ * Defines the wire formats of the frames on TCP connections and of the UDP probes, and queues the frames that wait to
+ * be sent. Start reading at {@link egoist.node.transport.internal.frame.Frames}. {@code Outbound} holds frames until a
+ * connection to their receiver exists, and each connection has an {@code Outbox}. Senders see the connections only
+ * through the interface {@code FrameLinks}, so their tests need no sockets.
  */
 @NullMarked
 package egoist.node.transport.internal.frame;

@@ -1,6 +1,7 @@
 /**
- * The TLS connections between nodes. {@code Dialler} opens one, {@code Handshake} authenticates it, and
- * {@code OpenLinks} holds each {@code Connection}. {@code LinkContext} has the services that they share.
+ * The TLS connections between nodes. Start reading at {@link egoist.node.transport.internal.link.Connection}.
+ * {@code Dialler} opens a connection, {@code Handshake} authenticates the node at its other end, and {@code OpenLinks}
+ * holds all open connections. {@code LinkContext} has the services that these classes share.
  */
 @NullMarked
 package egoist.node.transport.internal.link;

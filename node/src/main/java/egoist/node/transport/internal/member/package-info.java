@@ -1,7 +1,10 @@
 /**
- * What this node knows about other nodes. A <em>record</em> is a node's signed statement of its keys and addresses.
- * {@code NodeRecords} verifies records, {@code Directory} stores them and maps global ids to the peer's local ids, and
- * {@code AddressBook} remembers which address works.
+ * Holds what this node knows about the other nodes. Each node publishes a signed statement of its keys and addresses,
+ * which the code calls its <em>record</em>.
+ *
+ * <p>Start reading at {@link egoist.node.transport.internal.member.Directory}, which stores the records, and maps each
+ * node's overlay-wide id to the small integer that the protocol code uses. {@code NodeRecords} verifies records, and
+ * {@code AddressBook} remembers which address of a node works.
  */
 @NullMarked
 package egoist.node.transport.internal.member;
