@@ -4,7 +4,7 @@ import egoist.protocol.annotation.Internal;
 import java.util.function.DoubleUnaryOperator;
 
 /**
- * The progress of a simulation in mode {@code game} ({@link WiringGame}), for display to the user. Such a simulation
+ * The progress of a simulation with {@code mode: game} ({@link WiringGame}), for display to the user. Such a simulation
  * consists of rounds (<em>epochs</em>), in which each peer has one turn to choose its links. This record holds the
  * current round and turn, and estimates from them which fraction of the total work is done.
  *
