@@ -16,9 +16,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Isolated // the JVM skips System.gc() while another thread is in critical native code, as in loading from a jar
 class SpreaderTest {
     private static SpreadWorld world(String rule) {
         return new SpreadWorld(20, rule, SpreadLimits.DEFAULT, 1);
