@@ -5,8 +5,9 @@ import java.util.function.LongUnaryOperator;
 
 /**
  * The settings of a simulation that affect what a neighbour selection policy observes. They give each peer's group (a
- * named set of peers in the scenario) and each peer's permanent unique key. They also give the factor by which the
- * simulation shortens all periods to finish sooner. Real nodes use the constant {@link #OF_NODE}.
+ * named set of peers in the scenario) and each peer's permanent identifier. They also give the factor by which the
+ * simulation shortens the protocol's timer intervals to finish sooner. Real nodes use the constant
+ * {@link #OF_NODE}.
  *
  * @param groups the name of each peer's group
  * @param keys gives a peer's key for the number by which the simulator or node knows the peer

@@ -8,11 +8,11 @@ import java.util.function.Function;
 
 /**
  * Implemented by a policy whose limit on the links per peer is a preference and not a strict rule. A peer that chooses
- * a new neighbour avoids peers that have reached the limit, unless too few others are available. If peers know the
- * whole overlay, a peer at the limit still accepts requests, because the requester may have no other way to connect.
+ * a new neighbour avoids peers that have reached the limit, unless too few others are available. A peer at the
+ * limit still accepts requests, because the requester may have no other way to connect. That applies if every peer knows
+ * all others; if peers know only a sample, the limit is strict.
  *
- * <p>A peer never has to drop an existing neighbour that is over the limit. Every change of links therefore still
- * lowers the cost of the peer that makes it, and the limit can neither partition the overlay nor cause endless changes.
+ * <p>The limit never forces a peer to drop a link, so it can neither partition the overlay nor cause endless changes.
  */
 public interface SoftLimit {
     /** Returns false if the user has written the limit, which makes it firm. */

@@ -7,10 +7,10 @@ import java.util.Arrays;
  * neighbours often pass through the same part of the overlay. The searches run on a graph whose nodes are
  * {@linkplain TargetGroups groups of destinations}.
  *
- * <p>For a group that several searches have entered, the cache stores a <em>row</em>. The row lists the groups that a
- * search can reach from there, each with the extra distance compared with the current path. A later search that enters
- * the group reads the row instead of following links. Rows are roughly sorted by extra distance, so a search that is
- * only slightly better than the current paths reads only the start of a row.
+ * <p>For a group that several searches have entered, the cache stores a <em>row</em>, which lists the groups that can be
+ * reached from there. A later search that enters the group reads the row instead of following links. A search needs only
+ * the groups that it reaches sooner than the peer's existing neighbours do. Rows are roughly sorted with those groups
+ * first, so most searches read only the start of a row.
  */
 final class GroupRows {
     static final int NONE = -1;

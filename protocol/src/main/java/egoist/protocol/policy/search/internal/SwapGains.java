@@ -5,8 +5,8 @@ import java.util.Arrays;
 /**
  * Adds up how much a link to one possible new neighbour would lower a peer's path costs, for the local search in
  * {@link SwapEngine}. It keeps two kinds of sum. The <em>gain</em> is the saving if the new link is added and no link
- * is removed. The <em>recovery</em>, kept for each existing link, is the additional saving if that link is removed,
- * because the new link takes over some of its paths.
+ * is removed. Removing an existing link has a cost, but the new link avoids a part of that cost by taking over some of
+ * the removed link's paths. That part is the <em>recovery</em>, and is kept for each existing link.
  *
  * <p>Replacing an existing link therefore saves the gain, plus that link's recovery, minus the cost of removing that
  * link, which {@link TargetLengths} computes.
