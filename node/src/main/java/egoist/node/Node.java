@@ -1,8 +1,6 @@
 package egoist.node;
 
-import egoist.node.driver.PeerDriver;
 import egoist.node.driver.internal.Harness;
-import egoist.node.driver.internal.PeerOutputs;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.internal.DeploymentStore;
 import egoist.node.identity.internal.RevocationList;
@@ -16,9 +14,6 @@ import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.StoreLimits;
 import egoist.node.topic.Subscription;
 import egoist.node.topic.Topics;
-import egoist.node.topic.internal.NodeTopics;
-import egoist.node.transport.NodeTransport;
-import egoist.node.transport.WallClock;
 import egoist.node.view.Access;
 import egoist.node.view.Announced;
 import egoist.node.view.Carried;
@@ -28,7 +23,6 @@ import egoist.node.view.LocalHealth;
 import egoist.node.view.LostMember;
 import egoist.node.view.Measurements;
 import egoist.node.view.Member;
-import egoist.node.view.NodeEvent;
 import egoist.node.view.NodeListener;
 import egoist.node.view.NodeProblem;
 import egoist.node.view.NodeStatus;
@@ -64,22 +58,7 @@ public final class Node implements NodeView, AutoCloseable {
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(3);
 
     private final NodeSettings settings;
-    private final NodeCounters counters = new NodeCounters();
-    private final Announcer announcer = new Announcer();
-    private final RuleWatch ruleWatch = new RuleWatch(announcer);
-    private final Runnable releaseData;
-    private final NodeThreads threads;
-    private final Lifetime lifetime;
-    private final WallClock clock;
-    private final NodeTransport transport;
-    private final RuleBook rules;
-    private final PeerDriver driver;
-    private final Streams streams;
-    private final NodeTopics topics;
-    private final Survey survey;
-    private final PolicyChange policyChange;
-    private final OwnMachine machine;
-    private final SnapshotKeeper snapshots;
+    private final NodeParts parts;
     private volatile Consumer<Boolean> onLeave =
             restarts -> new Thread(() -> leave(LEAVE_TIMEOUT, restarts), "egoist leaving").start();
     private volatile Supplier<Optional<MqttStatus>> mqtt = Optional::empty;
@@ -94,55 +73,8 @@ public final class Node implements NodeView, AutoCloseable {
             DataDirectory data,
             Runnable releaseData)
             throws IOException {
-        announcer.add(listener);
         this.settings = settings;
-        this.releaseData = releaseData;
-        this.threads = new NodeThreads(settings.credentials().identity().name(), counters, announcer);
-        this.lifetime = new Lifetime(settings, data, threads, announcer);
-        this.clock = lifetime.clock();
-        ToDriver toDriver = new ToDriver(announcer);
-        try {
-            this.transport = new NodeTransport(settings, counters, threads, clock, announcer, toDriver);
-        } catch (IOException | RuntimeException | Error e) {
-            lifetime.end();
-            throw e;
-        }
-        this.rules = new RuleBook(transport, settings.peer().metric());
-        OwnMachine opened = null;
-        try {
-            opened = new OwnMachine(settings, harness, transport, rules, announcer);
-            this.machine = opened;
-            this.snapshots =
-                    new SnapshotKeeper(settings, machine, transport, announcer, clock, harness.statusSlowdown());
-            PeerOutputs outputs = new PeerOutputs(
-                    transport::send, snapshots::linkChanged, this::afterInput, announcer::decided, this::failed);
-            this.driver = new PeerDriver(threads, clock, counters, machine.setup(snapshots::nameOf), outputs);
-            this.policyChange = new PolicyChange(machine, driver, threads, announcer);
-            this.survey = new Survey(transport, driver);
-            PeerDistances distances = new PeerDistances(transport, driver);
-            toDriver.connect(driver, survey, distances, transport);
-            snapshots.serveTransport(settings.peer().metric());
-            harness.members().forEach(transport::reserve);
-            harness.attach(transport.endpoint(), driver::run);
-            this.streams = NodeStreams.open(
-                    settings, transport, threads, () -> snapshots.now(driver), distances, rules, announcer);
-            this.topics = new NodeTopics(
-                    settings,
-                    store,
-                    transport.messageLinks(),
-                    threads,
-                    action -> driver.run(() -> machine.withPeer(action)),
-                    machine.packetObservers(),
-                    streams,
-                    () -> snapshots.now(driver).members());
-        } catch (RuntimeException | Error e) {
-            transport.close();
-            lifetime.end();
-            if (opened != null) {
-                opened.close();
-            }
-            throw e;
-        }
+        this.parts = new NodeParts(settings, store, listener, harness, data, releaseData);
     }
 
     /**
@@ -152,7 +84,7 @@ public final class Node implements NodeView, AutoCloseable {
      */
     @Internal
     public Streams streams() {
-        return streams;
+        return parts.streams;
     }
 
     /**
@@ -162,43 +94,43 @@ public final class Node implements NodeView, AutoCloseable {
      */
     @Internal
     public void meet(Node other) {
-        transport.meet(other.transport);
+        parts.transport.meet(other.parts.transport);
     }
 
     /** Sets the operator's link rules. They take effect within one epoch, the time between rewiring decisions. */
     public void follow(LinkRules about) {
-        rules.follow(about);
+        parts.rules.follow(about);
     }
 
     /** Sets the topics, and their sources, that the node delivers to its applications. By default it delivers none. */
     public void follow(TopicRules listed) {
-        topics.follow(listed);
-        streams.pinNames(listed);
+        parts.topics.follow(listed);
+        parts.streams.pinNames(listed);
     }
 
     @Override
     public TopicRules topicRules() {
-        return topics.rules();
+        return parts.topics.rules();
     }
 
     @Override
     public Topics topics() {
-        return topics;
+        return parts.topics;
     }
 
     /** Publishes a message to the members that want its topic; see {@link Topics#publish(String, byte[])}. */
     public long publish(String topic, byte[] payload) throws InterruptedException {
-        return topics.publish(topic, payload);
+        return parts.topics.publish(topic, payload);
     }
 
     /** Subscribes to a topic that {@link #follow(TopicRules)} has named; see {@link Topics#subscribe}. */
     public Subscription subscribe(String topic) {
-        return topics.subscribe(topic);
+        return parts.topics.subscribe(topic);
     }
 
     /** Replaces the advertised endpoints; an empty list detects them. Members learn of a change within seconds. */
     public void advertise(List<Endpoint> endpoints) {
-        transport.advertise(endpoints);
+        parts.transport.advertise(endpoints);
     }
 
     /**
@@ -206,7 +138,7 @@ public final class Node implements NodeView, AutoCloseable {
      * member. New warnings are also published to the listeners.
      */
     public List<String> checkRules() {
-        return ruleWatch.check(members(), rules.now(), streams, topics.rules());
+        return parts.ruleWatch.check(members(), parts.rules.now(), parts.streams, parts.topics.rules());
     }
 
     /**
@@ -285,7 +217,7 @@ public final class Node implements NodeView, AutoCloseable {
             List<RevocationList> known)
             throws IOException {
         Node node = new Node(settings, store, listener, Harness.NONE, data, () -> {});
-        node.transport.revocationStore().addAll(known);
+        node.parts.transport.revocationStore().addAll(known);
         return NodeStart.begin(node, announced);
     }
 
@@ -296,33 +228,12 @@ public final class Node implements NodeView, AutoCloseable {
      */
     @Internal
     public List<RevocationList> revocationLists() {
-        return transport.revocationStore().lists();
+        return parts.transport.revocationStore().lists();
     }
 
     void begin(StreamRules announced) {
-        streams.announce(announced);
-        announcer.warnIfInsecure(settings.credentials());
-        transport.start();
-        driver.start();
-        topics.start();
-        lifetime.begin(topics::save);
-        announcer.happened(NodeEvent.Kind.STARTED, "", "", "listening on " + endpoint());
+        parts.begin(announced);
     }
-
-    // Runs on the peer's thread.
-
-    private void afterInput() {
-        machine.afterInput();
-        snapshots.afterInput();
-        topics.afterInput(snapshots.connectivity());
-    }
-
-    private void failed(RuntimeException e) {
-        counters.rejected("peer-failed");
-        announcer.peerFailed(e);
-    }
-
-    // The methods below may be called from any thread.
 
     /**
      * Reloads the secret files that have changed, and returns a description of the changes or an empty string.
@@ -331,7 +242,7 @@ public final class Node implements NodeView, AutoCloseable {
      *     the other files are reloaded.
      */
     public String readSecrets() throws IOException {
-        return transport.readSecrets();
+        return parts.transport.readSecrets();
     }
 
     /** Returns the settings that the node was started with. */
@@ -346,7 +257,7 @@ public final class Node implements NodeView, AutoCloseable {
      */
     @Internal
     public PeerRecipe recipe() {
-        return machine.policy().recipe();
+        return parts.machine.policy().recipe();
     }
 
     /**
@@ -357,7 +268,7 @@ public final class Node implements NodeView, AutoCloseable {
      */
     @Internal
     public void changePolicy(PeerRecipe recipe) {
-        transport.state(policyChange.apply(recipe));
+        parts.transport.state(parts.policyChange.apply(recipe));
     }
 
     /**
@@ -367,7 +278,7 @@ public final class Node implements NodeView, AutoCloseable {
      */
     @Internal
     public CompletableFuture<?> tryPolicy(PeerRecipe recipe) {
-        return policyChange.trial(recipe);
+        return parts.policyChange.trial(recipe);
     }
 
     /**
@@ -377,7 +288,7 @@ public final class Node implements NodeView, AutoCloseable {
      */
     @Internal
     public void forgetRefusedPolicies() {
-        policyChange.forgetRefusals();
+        parts.policyChange.forgetRefusals();
     }
 
     /**
@@ -387,12 +298,12 @@ public final class Node implements NodeView, AutoCloseable {
      */
     @Internal
     public DeploymentStore deployments() {
-        return transport.deployments();
+        return parts.transport.deployments();
     }
 
     @Override
     public Rollout rollout() {
-        return transport.rollout();
+        return parts.transport.rollout();
     }
 
     public GlobalId id() {
@@ -401,137 +312,137 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public String name(String id) {
-        return snapshots.name(id);
+        return parts.snapshots.name(id);
     }
 
     /** Returns the primary advertised endpoint, with the actual port. */
     public Endpoint endpoint() {
-        return transport.endpoint();
+        return parts.transport.endpoint();
     }
 
     /** Returns all advertised endpoints in order of preference. */
     public List<Endpoint> endpoints() {
-        return transport.endpoints();
+        return parts.transport.endpoints();
     }
 
     @Override
     public NodeStatus status() {
-        return snapshots.status(settings, driver, leaving);
+        return parts.snapshots.status(settings, parts.driver, leaving);
     }
 
     @Override
     public List<Member> members() {
-        return streams.withReach(snapshots.now(driver).members());
+        return parts.streams.withReach(parts.snapshots.now(parts.driver).members());
     }
 
     @Override
     public Map<String, LinkSettings> linkSettings() {
-        return snapshots.linkSettings();
+        return parts.snapshots.linkSettings();
     }
 
     @Override
     public List<LostMember> lostMembers() {
-        return transport.lostMembers();
+        return parts.transport.lostMembers();
     }
 
     @Override
     public List<LostMember> formerMembers() {
-        return transport.formerMembers();
+        return parts.transport.formerMembers();
     }
 
     @Override
     public List<Seed> seeds() {
-        return transport.seeds();
+        return parts.transport.seeds();
     }
 
     @Override
     public LinkRules rules() {
-        return rules.now();
+        return parts.rules.now();
     }
 
     @Override
     public List<String> missingThreads() {
-        return threads.missing();
+        return parts.threads.missing();
     }
 
     @Override
     public List<Link> links() {
-        return snapshots.now(driver).links();
+        return parts.snapshots.now(parts.driver).links();
     }
 
     @Override
     public List<Announced> database() {
-        return snapshots.now(driver).database();
+        return parts.snapshots.now(parts.driver).database();
     }
 
     @Override
     public int ringLinks() {
-        return snapshots.now(driver).ringLinks();
+        return parts.snapshots.now(parts.driver).ringLinks();
     }
 
     @Override
     public Measurements measurements() {
-        return survey.poll(members());
+        return parts.survey.poll(members());
     }
 
     @Override
     public Traffic traffic() {
-        return counters.traffic(transport.connections());
+        return parts.counters.traffic(parts.transport.connections());
     }
 
     @Override
     public Carried carried() {
-        return streams.now();
+        return parts.streams.now();
     }
 
     @Override
     public Carried carriedWithPaths() {
-        return streams.nowWithPaths();
+        return parts.streams.nowWithPaths();
     }
 
     @Override
     public List<WaitingStream> waitingStreams() {
-        return streams.waiting();
+        return parts.streams.waiting();
     }
 
     @Override
     public List<MissingRoute> missingRoutes() {
-        return streams.missingRoutes(snapshots.now(driver).members());
+        return parts.streams.missingRoutes(parts.snapshots.now(parts.driver).members());
     }
 
     @Override
     public CompletableFuture<RouteTestResult> testRoutes(String member, RouteTestPlan plan) throws IOException {
-        return streams.test(GlobalId.parse(member), plan);
+        return parts.streams.test(GlobalId.parse(member), plan);
     }
 
     @Override
     public StreamRules streamRules() {
-        return streams.rules();
+        return parts.streams.rules();
     }
 
     @Override
     public boolean forgetName(String name) throws IOException {
-        return NodeStreams.forget(streams, name, transport.losses().forget(name), members());
+        return NodeStreams.forget(parts.streams, name, parts.transport.losses().forget(name), members());
     }
 
     @Override
     public Access access() {
-        return transport.access();
+        return parts.transport.access();
     }
 
     @Override
     public List<LinkHealth> linkHealth() {
-        return transport.linkHealth();
+        return parts.transport.linkHealth();
     }
 
     @Override
     public LocalHealth localHealth() {
-        return snapshots.localHealth(driver);
+        return parts.snapshots.localHealth(parts.driver);
     }
 
     @Override
     public List<NodeProblem> problems() {
-        return announcer.allProblems(members(), policyWarning());
+        return parts.announcer.allProblems(members(), policyWarning());
     }
 
     /**
@@ -541,7 +452,7 @@ public final class Node implements NodeView, AutoCloseable {
      */
     @Internal
     public Problems problemList() {
-        return announcer.problems();
+        return parts.announcer.problems();
     }
 
     /**
@@ -557,7 +468,11 @@ public final class Node implements NodeView, AutoCloseable {
         this.mqtt = mqtt;
     }
 
-    /** @hidden */
+    /**
+     * Returns the state of the MQTT listener, if a command runs one for this node.
+     *
+     * @hidden
+     */
     @Internal
     @Override
     public Optional<MqttStatus> mqtt() {
@@ -569,22 +484,22 @@ public final class Node implements NodeView, AutoCloseable {
      * wrong by more than a day, or behind its last run after a restore. {@code egoist node start} does so by itself.
      */
     public Optional<String> restartReason() {
-        return lifetime.restartReason();
+        return parts.lifetime.restartReason();
     }
 
     @Override
     public Map<String, Double> policyRecords() {
-        return driver.records();
+        return parts.driver.records();
     }
 
     @Override
     public String policyWarning() {
-        return driver.policyWarning();
+        return parts.driver.policyWarning();
     }
 
     @Override
     public void listen(NodeListener listener) {
-        announcer.add(listener);
+        parts.announcer.add(listener);
     }
 
     /** Waits until the node is ready. Returns false on a timeout. */
@@ -612,8 +527,8 @@ public final class Node implements NodeView, AutoCloseable {
             return;
         }
         leaving = true;
-        new Departure(streams, topics, driver, transport, announcer)
-                .run(machine.policy().config().joining().drainMicros(), patience, restarts);
+        new Departure(parts.streams, parts.topics, parts.driver, parts.transport, parts.announcer)
+                .run(parts.machine.policy().config().joining().drainMicros(), patience, restarts);
         close();
     }
 
@@ -625,7 +540,7 @@ public final class Node implements NodeView, AutoCloseable {
     @Override
     public void close() {
         if (!closed && !leaving) {
-            topics.leave(LEAVE_TIMEOUT);
+            parts.topics.leave(LEAVE_TIMEOUT);
         }
         crash();
     }
@@ -641,12 +556,6 @@ public final class Node implements NodeView, AutoCloseable {
             return;
         }
         closed = true;
-        topics.close();
-        streams.close();
-        driver.close();
-        transport.close();
-        lifetime.end();
-        releaseData.run();
-        machine.close();
+        parts.close();
     }
 }

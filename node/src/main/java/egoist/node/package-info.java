@@ -1,7 +1,7 @@
 /**
  * A real overlay node. It runs the same protocol code ({@link egoist.protocol.Peer}) as the simulator, but over TLS
- * connections and UDP probes. Start reading at {@link egoist.node.Node}, which assembles the parts of a node from its
- * {@link egoist.node.NodeSettings}.
+ * connections and UDP probes. Start reading at {@link egoist.node.Node}, and then read {@code NodeParts}, which assembles
+ * a node from its {@link egoist.node.NodeSettings}.
  *
  * <ul>
  *   <li>Settings: {@code NodeSettings}, {@code NodeLimits}, {@code LinkRules} and {@code Endpoint}. {@code Underlay}

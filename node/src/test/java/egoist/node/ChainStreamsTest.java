@@ -9,7 +9,6 @@ import egoist.node.stream.rule.StreamRules;
 import egoist.node.transport.Leg;
 import egoist.node.transport.LegTls;
 import egoist.node.transport.Legs;
-import egoist.node.transport.NodeTransport;
 import egoist.node.transport.internal.frame.PathRequest;
 import egoist.node.transport.internal.frame.PathStamp;
 import egoist.node.view.Carried;
@@ -312,9 +311,9 @@ class ChainStreamsTest {
     }
 
     private Legs legsOfSecond() throws ReflectiveOperationException {
-        Field transport = Node.class.getDeclaredField("transport");
-        transport.setAccessible(true);
-        return ((NodeTransport) transport.get(nodes.get(2))).legs();
+        Field parts = Node.class.getDeclaredField("parts");
+        parts.setAccessible(true);
+        return ((NodeParts) parts.get(nodes.get(2))).transport.legs();
     }
 
     @Test

@@ -55,6 +55,19 @@ final class DistantMembers {
         firstRelays = first;
     }
 
+    /** Derives the first relays from the other search, by running it once for each member. */
+    void searchWith(BiFunction<GlobalId, Predicate<GlobalId>, List<GlobalId>> relays) {
+        searchWith(relays, () -> {
+            Map<GlobalId, GlobalId> first = new HashMap<>();
+            for (KnownNode node : directory.others()) {
+                relays.apply(node.id(), member -> true).stream()
+                        .findFirst()
+                        .ifPresent(relay -> first.put(node.id(), relay));
+            }
+            return first;
+        });
+    }
+
     /** Returns the relays for a frame to a member; empty if the frame should take a connection of its own. */
     List<GlobalId> relaysTo(@Nullable KnownNode node) {
         if (node == null || isConnected(node)) {

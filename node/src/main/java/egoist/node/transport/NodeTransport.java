@@ -17,13 +17,11 @@ import egoist.node.transport.internal.admission.SecretFiles;
 import egoist.node.transport.internal.call.CallRequests;
 import egoist.node.transport.internal.frame.FrameLink;
 import egoist.node.transport.internal.frame.FrameLinks;
-import egoist.node.transport.internal.frame.LinkFrames;
 import egoist.node.transport.internal.frame.Outbound;
 import egoist.node.transport.internal.frame.Outgoing;
 import egoist.node.transport.internal.frame.ProbeRecord;
 import egoist.node.transport.internal.link.Connection;
 import egoist.node.transport.internal.link.LinkContext;
-import egoist.node.transport.internal.member.Directory;
 import egoist.node.transport.internal.member.KnownNode;
 import egoist.node.transport.internal.member.LostMembers;
 import egoist.node.transport.internal.member.ProbeKeys;
@@ -52,7 +50,6 @@ import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -275,15 +272,7 @@ public class NodeTransport implements AutoCloseable {
 
     /** Sets one search for both purposes, which is slower, because it runs once for each member. */
     public void searchPathsWith(BiFunction<GlobalId, Predicate<GlobalId>, List<GlobalId>> search) {
-        searchPathsWith(search, () -> {
-            Map<GlobalId, GlobalId> first = new HashMap<>();
-            for (KnownNode node : context.directory().others()) {
-                search.apply(node.id(), member -> true).stream()
-                        .findFirst()
-                        .ifPresent(relay -> first.put(node.id(), relay));
-            }
-            return first;
-        });
+        distant.searchWith(search);
     }
 
     /**
@@ -303,16 +292,9 @@ public class NodeTransport implements AutoCloseable {
         return !distant.relaysTo(context.directory().record(local)).isEmpty();
     }
 
-    /**
-     * Makes this node and another learn each other's current record. If the other node has restarted, the frames make
-     * the stale connection fail, and the handshake of the next one carries the records.
-     */
     private void exchangeRecords(KnownNode other) {
-        int local = context.directory().local(other.id());
-        if (local > Directory.SELF && !closed) {
-            outbound.alive(local);
-            outbound.sendFrame(local, LinkFrames.request(List.of(other.id())));
-            LinkFrames.records(List.of(context.directory().self())).forEach(frame -> outbound.sendFrame(local, frame));
+        if (!closed) {
+            outbound.exchangeRecords(other);
         }
     }
 

@@ -54,7 +54,8 @@ final class AdjacencyList {
             if (AdjacencyLines.hasMixedHeader(file)) {
                 throw DataException.in(
                         file.path(),
-                        "an adjacency list has the node in its first column, and only neighbours in the others; reorder or remove the columns, or start a title with '# '");
+                        "an adjacency list has the node in its first column, and only neighbours in the others;"
+                                + " reorder or remove the columns, or start a title with '# '");
             }
         } else if (selection.format() != null || selection.sheet() != null || selection.namesColumns()) {
             return null;

@@ -35,7 +35,8 @@ final class NeighbourBlocks {
                     file.path(),
                     1,
                     1,
-                    "names the node of the neighbours below it, as in the format LGL; write one link in each row, as in the format NCOL, or remove the line if it is a comment");
+                    "names the node of the neighbours below it, as in the format LGL;"
+                            + " write one link in each row, as in the format NCOL, or remove the line if it is a comment");
         }
     }
 

@@ -2,7 +2,9 @@ package egoist.node.topic.internal;
 
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
+import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.TopicGap;
+import egoist.node.topic.Topics;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire.Item;
 
@@ -43,6 +45,20 @@ final class Items {
         Delivery message =
                 Delivery.ofMessage(origin, Body.Entry.of(item), item.getMark().getMillis());
         return item.getStoredFor().isEmpty() ? message : message.retainedFor(item.getStoredFor(), item.getUpdate());
+    }
+
+    /** A signature does not make an item valid, because its source may be faulty. */
+    static boolean isValid(Item item) {
+        try {
+            TopicRules.checkTopic(item.getTopic());
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+        return item.getNumber() >= 0
+                && item.getStamp() >= 0
+                && item.getStamp() <= Body.MAX_STAMP
+                && item.getPayload().size() <= Topics.MAX_MESSAGE_BYTES
+                && item.getAttributes().size() <= Body.MAX_ATTRIBUTES;
     }
 
     static ByteString bytes(GlobalId id) {

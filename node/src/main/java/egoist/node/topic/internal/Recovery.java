@@ -4,9 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.Audience;
-import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.TopicGap;
-import egoist.node.topic.Topics;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire.Ask;
 import egoist.node.topic.internal.message.DurableWire.Item;
@@ -316,27 +314,13 @@ final class Recovery {
     /** Returns the wills that the rules accept, each with its source. */
     private List<Testament> accepted(SourceRun source, List<Testament> offered) {
         return offered.stream()
-                .filter(will -> isValid(will.getMessage())
+                .filter(will -> Items.isValid(will.getMessage())
                         && intake.rules().accepts(will.getMessage().getTopic(), source::isIn))
                 .map(will -> will.toBuilder()
                         .setMessage(Items.from(will.getMessage().toBuilder(), source.origin))
                         .setDelivered(false)
                         .build())
                 .toList();
-    }
-
-    /** A signature does not make an item valid, because its source may be faulty. */
-    static boolean isValid(Item item) {
-        try {
-            TopicRules.checkTopic(item.getTopic());
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
-        return item.getNumber() >= 0
-                && item.getStamp() >= 0
-                && item.getStamp() <= Body.MAX_STAMP
-                && item.getPayload().size() <= Topics.MAX_MESSAGE_BYTES
-                && item.getAttributes().size() <= Body.MAX_ATTRIBUTES;
     }
 
     /** Takes a page that has been under way for at least {@code transitMillis}. */
@@ -368,7 +352,7 @@ final class Recovery {
         if (isNext) {
             page.getItemsList().forEach(item -> source.logged.read(item.getIncarnation()));
             List<Item> items = page.getItemsList().stream()
-                    .filter(item -> item.getMark().getSequence() > before.sequence() && isValid(item))
+                    .filter(item -> item.getMark().getSequence() > before.sequence() && Items.isValid(item))
                     .toList();
             new Replay(this, source, page, before, transitMillis).deliver(items);
             if (id.equals(surroundings.self())
@@ -400,7 +384,7 @@ final class Recovery {
         long sentMillis = clock.wallMillis() - transitMillis;
         intake.retained.begin(id, intake.rules().audiences(source::isIn));
         for (Item item : page.getRetained().getItemsList()) {
-            if (isValid(item) && item.getStamp() != 0) {
+            if (Items.isValid(item) && item.getStamp() != 0) {
                 Body.Entry sent = Body.Entry.of(item);
                 Body.Entry entry = sent.with(Body.checked(sent.mark()))
                         .shifted(sentMillis - page.getNowMillis())

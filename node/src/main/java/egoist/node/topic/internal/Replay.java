@@ -115,7 +115,7 @@ final class Replay {
         boolean ofThisRun = (known.isKnown()
                         && recovery.positions.isLive(id, known.sequence() + 1).orElse(false))
                 || (page.hasDiscardedAgeMillis() && page.getDiscardedAgeMillis() + transitMillis <= wantedForMillis);
-        if (!Recovery.isValid(gap)) { // it has no count, or stands for several topics
+        if (!Items.isValid(gap)) { // it has no count, or stands for several topics
             recovery.report(source, ofThisRun && gap.getNumber() > 0 ? gap.getNumber() : TopicGap.UNKNOWN);
         } else if (recovery.intake.rules().accepts(gap.getTopic(), source::isIn)) {
             List<Delivery> counted = List.of(gap(gap.getTopic(), gap.getNumber()));

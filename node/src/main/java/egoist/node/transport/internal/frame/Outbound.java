@@ -114,6 +114,19 @@ public final class Outbound {
     }
 
     @GuardedBy("this")
+    /**
+     * Makes this node and another learn each other's current record. If the other node has restarted, the frames make
+     * the stale connection fail, and the handshake of the next one carries the records.
+     */
+    public void exchangeRecords(KnownNode other) {
+        int local = directory.local(other.id());
+        if (local > Directory.SELF) {
+            alive(local);
+            sendFrame(local, LinkFrames.request(List.of(other.id())));
+            LinkFrames.records(List.of(directory.self())).forEach(frame -> sendFrame(local, frame));
+        }
+    }
+
     private void enqueue(int to, Outgoing frame) {
         Waiting queue = queue(to);
         if (queue == null) {

@@ -118,7 +118,8 @@ class HostilePartnerTest {
                         .setSequence(previous + 1)
                         .setPrevious(previous)
                         .build());
-        return author.frames(2 * previous, Signer.cut(Bodies.of(List.of(entry)))).get(0);
+        return author.frames(2 * previous, Signer.cut(Bodies.of(List.of(entry))))
+                .get(0);
     }
 
     private static String next(Subscription news) throws InterruptedException {

@@ -1,0 +1,130 @@
+package egoist.node;
+
+import egoist.node.driver.PeerDriver;
+import egoist.node.driver.internal.Harness;
+import egoist.node.driver.internal.PeerOutputs;
+import egoist.node.state.internal.DataDirectory;
+import egoist.node.stream.Streams;
+import egoist.node.stream.rule.StreamRules;
+import egoist.node.topic.StoreLimits;
+import egoist.node.topic.internal.NodeTopics;
+import egoist.node.transport.NodeTransport;
+import egoist.node.transport.WallClock;
+import egoist.node.view.NodeEvent;
+import egoist.node.view.NodeListener;
+import java.io.IOException;
+
+/**
+ * Creates the components of a {@link Node}, such as its transport, its peer and its streams, and connects them to each
+ * other. It also starts and closes them in the right order.
+ */
+final class NodeParts {
+    final NodeCounters counters = new NodeCounters();
+    final Announcer announcer = new Announcer();
+    final RuleWatch ruleWatch = new RuleWatch(announcer);
+    final NodeThreads threads;
+    final Lifetime lifetime;
+    final NodeTransport transport;
+    final RuleBook rules;
+    final PeerDriver driver;
+    final Streams streams;
+    final NodeTopics topics;
+    final Survey survey;
+    final PolicyChange policyChange;
+    final OwnMachine machine;
+    final SnapshotKeeper snapshots;
+    private final NodeSettings settings;
+    private final Runnable releaseData;
+
+    NodeParts(
+            NodeSettings settings,
+            StoreLimits store,
+            NodeListener listener,
+            Harness harness,
+            DataDirectory data,
+            Runnable releaseData)
+            throws IOException {
+        announcer.add(listener);
+        this.settings = settings;
+        this.releaseData = releaseData;
+        this.threads = new NodeThreads(settings.credentials().identity().name(), counters, announcer);
+        this.lifetime = new Lifetime(settings, data, threads, announcer);
+        WallClock clock = lifetime.clock();
+        ToDriver toDriver = new ToDriver(announcer);
+        try {
+            this.transport = new NodeTransport(settings, counters, threads, clock, announcer, toDriver);
+        } catch (IOException | RuntimeException | Error e) {
+            lifetime.end();
+            throw e;
+        }
+        this.rules = new RuleBook(transport, settings.peer().metric());
+        OwnMachine opened = null;
+        try {
+            opened = new OwnMachine(settings, harness, transport, rules, announcer);
+            this.machine = opened;
+            this.snapshots =
+                    new SnapshotKeeper(settings, machine, transport, announcer, clock, harness.statusSlowdown());
+            PeerOutputs outputs = new PeerOutputs(
+                    transport::send, snapshots::linkChanged, this::afterInput, announcer::decided, this::failed);
+            this.driver = new PeerDriver(threads, clock, counters, machine.setup(snapshots::nameOf), outputs);
+            this.policyChange = new PolicyChange(machine, driver, threads, announcer);
+            this.survey = new Survey(transport, driver);
+            PeerDistances distances = new PeerDistances(transport, driver);
+            toDriver.connect(driver, survey, distances, transport);
+            snapshots.serveTransport(settings.peer().metric());
+            harness.members().forEach(transport::reserve);
+            harness.attach(transport.endpoint(), driver::run);
+            this.streams = NodeStreams.open(
+                    settings, transport, threads, () -> snapshots.now(driver), distances, rules, announcer);
+            this.topics = new NodeTopics(
+                    settings,
+                    store,
+                    transport.messageLinks(),
+                    threads,
+                    action -> driver.run(() -> machine.withPeer(action)),
+                    machine.packetObservers(),
+                    streams,
+                    () -> snapshots.now(driver).members());
+        } catch (RuntimeException | Error e) {
+            transport.close();
+            lifetime.end();
+            if (opened != null) {
+                opened.close();
+            }
+            throw e;
+        }
+    }
+
+    void begin(StreamRules announced) {
+        streams.announce(announced);
+        announcer.warnIfInsecure(settings.credentials());
+        transport.start();
+        driver.start();
+        topics.start();
+        lifetime.begin(topics::save);
+        announcer.happened(NodeEvent.Kind.STARTED, "", "", "listening on " + transport.endpoint());
+    }
+
+    void close() {
+        topics.close();
+        streams.close();
+        driver.close();
+        transport.close();
+        lifetime.end();
+        releaseData.run();
+        machine.close();
+    }
+
+    // Runs on the peer's thread.
+
+    private void afterInput() {
+        machine.afterInput();
+        snapshots.afterInput();
+        topics.afterInput(snapshots.connectivity());
+    }
+
+    private void failed(RuntimeException e) {
+        counters.rejected("peer-failed");
+        announcer.peerFailed(e);
+    }
+}
