@@ -10,7 +10,7 @@
 # Does the lead hold with real sizes?
 ./egoist sim run scenarios/findings/runs/budget-real-sizes.yaml --out results/budget-real-sizes    # slow
 
-# Rivals without limits
+# Baselines without limits
 ./egoist sim run scenarios/rivals-ten-thousand.yaml --set seeds=3 --out results/rivals-ten-thousand    # slow
 ./egoist sim run scenarios/rivals-ten-thousand.yaml --out results/rivals-ten-thousand-first    # slow
 ./egoist sim run scenarios/findings/runs/rivals-learning.yaml --out results/rivals-few-messages
