@@ -10,14 +10,16 @@ import java.util.BitSet;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Corrects the links and costs that peers announce, before this peer computes paths over them. The peer at the
- * receiving end of a link can {@linkplain FarEndReports object to the announcement}. A link is ignored if that peer
- * denies it, and costs at least what that peer measured. A peer therefore cannot invent links or understate costs, and
- * a link that works in only one direction disappears as soon as either end closes it.
+ * Corrects the links and costs that other peers announce, before this peer computes paths over them. When a peer A
+ * announces a link to a peer B, B can {@linkplain FarEndReports object}. If B denies that the link exists, the link is
+ * ignored. If B has measured a worse cost than A announced, B's cost is used. A therefore cannot invent links or
+ * understate their costs.
  *
- * <p>The objecting peer can also lie, so {@link LinkDisputes} decides which end to believe. With the setting
- * {@code two-way: false} and no {@code audit}, every announcement is trusted, as in the EGOIST papers. With
- * {@code audit: far-end}, an objection may also lower a cost.
+ * <p>B can lie too, so {@link LinkDisputes} decides which of the two to believe.
+ *
+ * <p>Two settings change these rules. With {@code audit: far-end}, B's measurement may also be used if it is better
+ * than the announced cost. With {@code two-way: false} and no {@code audit}, every announcement is trusted, as in the
+ * EGOIST papers.
  */
 final class LinkCheck {
     private final boolean appliesObjections;

@@ -14,15 +14,21 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A peer's list of the other members of the overlay, and its failure detector. A member that misses two pings in a row
- * is <em>suspected</em>, and the peer asks some neighbours to ping that member. If the neighbours get no reply either,
- * the member is <em>dead</em>. The peer never sends this conclusion to others.
+ * A peer's list of the other members of the overlay, and its failure detector. The peer pings the members, and marks
+ * those that do not answer in one of three ways:
  *
- * <p>A member is <em>distant</em> if neighbours have reached it twice while it did not answer this peer, for example
- * because both are behind NAT. A distant member is alive, but this peer cannot link to it and pings it only rarely.
- * {@link DistantWatch} handles members that the neighbours cannot ping either.
+ * <ul>
+ *   <li>A member is <em>suspected</em> once it has missed two pings in a row. The peer then asks some neighbours to
+ *       ping that member.
+ *   <li>A suspected member is <em>dead</em> if the neighbours get no reply either. The peer does not tell others that
+ *       it considers a member dead.
+ *   <li>A suspected member is <em>distant</em> if the neighbours do get a reply, and this has happened twice. For
+ *       example, the peer and the member may both be behind NAT. A distant member is alive, but the peer cannot link to
+ *       it and pings it only rarely.
+ * </ul>
  *
- * <p>Any direct ping, reply or keep-alive from a member ends all three states.
+ * <p>The mark is removed when a ping, reply or keep-alive arrives directly from the member. A member that the
+ * neighbours cannot ping may still be alive, and {@link DistantWatch} checks for that case.
  */
 final class Membership {
     /** The requests of others that a peer holds are bounded by the greater of these two. */

@@ -14,10 +14,12 @@ import org.jspecify.annotations.Nullable;
  * incoming links, usually because it has just joined or has crashed unnoticed. The cost function of the EGOIST papers
  * gives unreachable peers top priority, so every peer would link to the orphan, although one link is enough.
  *
- * <p>Instead, at first only the orphan's own neighbours count it as a destination. All peers agree on one of those
- * neighbours, which chooses its links again immediately. The other peers count the orphan only after seeing it without
- * incoming links in two consecutive periods of link selection. The setting {@code orphans: all} restores the papers'
- * behaviour.
+ * <p>This class therefore makes most peers ignore a new orphan when they choose their links. The exceptions are the
+ * peers to which the orphan has outgoing links. A fixed rule selects one of those peers to choose its links again
+ * immediately, so that the orphan soon gets an incoming link. The other peers stop ignoring the orphan if it still has
+ * no incoming link in their next period of link selection.
+ *
+ * <p>With the setting {@code orphans: all}, no peer ignores an orphan, as in the papers.
  */
 final class Orphans {
     private final int self;

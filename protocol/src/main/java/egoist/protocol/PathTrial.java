@@ -5,13 +5,14 @@ import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 
 /**
- * One test of a multi-hop path by {@link PathProber}, which finds links that are slower than announced. A probe travels
- * along the path, and each peer on the path replies directly to the sender. The sender knows each reply's delay from
- * its pings, so it can compute when the probe reached each peer, and therefore how long each link took.
+ * One test of a multi-hop path by {@link PathProber}, which finds links that are slower than announced. The testing
+ * peer sends a probe along the path, and each peer on the path replies directly to the tester. From its pings, the
+ * tester knows how long each reply was in transit. It subtracts that time to find when the probe reached each peer, and
+ * thus how long each link took. The path's first link is not evaluated, because the tester measures that link directly.
  *
- * <p>A dishonest peer cannot reply before it has the probe, so it cannot make the path to an honest peer look faster.
- * By replying late, it only makes the link to itself look slower. The path's first link is not evaluated, because the
- * sender measures that link directly.
+ * <p>A dishonest peer on the path cannot reply before the probe has reached it, so it cannot make the probe seem to
+ * arrive early, either at itself or at an honest peer. It can reply late, but that only makes the link that leads to it
+ * look slower.
  */
 final class PathTrial {
     /** The verdict of an end-to-end path test on one link of the path. */

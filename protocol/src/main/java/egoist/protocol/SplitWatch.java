@@ -13,13 +13,13 @@ import java.util.stream.IntStream;
 
 /**
  * Detects that the overlay is partitioned, and opens {@linkplain RescueLinks direct links} to the peers that are cut
- * off. It periodically searches this peer's link-state database for paths to all live peers. A peer to which two
- * searches in a row find no path is called <em>apart</em>. This test needs no information from the other side of the
- * partition.
+ * off. It periodically searches this peer's link-state database for paths to all live peers. If two searches in a row
+ * find no path to some peer, the code calls that peer <em>apart</em>.
  *
- * <p>Before opening a link to such a peer, this peer asks it for the link-state announcements of the unreachable peers.
- * Those announcements may show that a path exists after all. If not, the reply at least proves that a link can work,
- * which a ping cannot prove, because pings may use a different transport.
+ * <p>The database may merely be out of date. Before this class opens a link to a peer that is apart, it therefore asks
+ * that peer for the link-state announcements that could reveal a path. The link is opened only if a reply arrives and
+ * there is still no path. The reply also proves that a link can work. A ping would not prove that, because pings may
+ * use a different transport than links do.
  */
 final class SplitWatch {
     /** With immediate repair. Otherwise there is one inspection in each epoch. */

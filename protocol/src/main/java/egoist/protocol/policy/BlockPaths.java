@@ -9,13 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates when flooded messages, such as the blocks of a blockchain, would reach one peer through given neighbours.
- * {@link Deliveries} needs these estimates for policies that rank neighbours by delivery time. The estimate is the
- * shortest path from each message's publisher, found by one search backwards from the receiving peer.
+ * {@link Deliveries} needs these estimates for policies that rank neighbours by delivery time. Each message is assumed
+ * to take the shortest path from its publisher. One search backwards from the receiving peer finds these paths for all
+ * publishers.
  *
- * <p>If every hop adds a processing time, no link is much shorter than the others, and the search needs no priority
- * queue. It then advances in <em>steps</em> as long as the shortest link, and finalizes all peers within one step
- * together. The search stops two steps before the farthest publisher, because the publisher's own links determine the
- * rest of its path.
+ * <p>The search normally uses Dijkstra's algorithm. If no link is much shorter than the average, as when every hop adds
+ * a processing time, {@link #inSteps} finds the same paths faster, without a priority queue.
  */
 final class BlockPaths {
     /**
@@ -108,6 +107,9 @@ final class BlockPaths {
     /**
      * Fills {@code paths} with the path cost of each block, without using a priority queue. Returns false if a block's
      * source is too far away for this method or has no path.
+     *
+     * <p>Each step extends the searched distance by the length of the shortest link. The peers that one step adds
+     * cannot shorten each other's paths, so their distances all become final together.
      */
     private boolean inSteps(Workspace work, int[] partners, int[] lastHops, long[] paths) {
         int[] lengths = work.lengths;

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The times at which recent broadcast messages reached a peer through each of its neighbours. A policy reads these
- * times if it keeps the neighbours that deliver fastest, as Perigee does. Methods identify a neighbour by its index in
- * {@link #partners}, which covers both outgoing and incoming links. Not thread-safe.
+ * times if it keeps the neighbours that deliver fastest, as the policy {@code perigee-vanilla} does. Methods identify a
+ * neighbour by its index in {@link #partners}, which covers both outgoing and incoming links. Not thread-safe.
  *
  * <p>If no application publishes messages, the times are estimated for imaginary messages, called <em>blocks</em>, that
- * random peers flood. A block's time through a neighbour is the delay of the shortest path from the publisher to that
- * neighbour, plus the delay of the last link. That path may not pass through the receiving peer, and processing takes
- * no time.
+ * random peers publish and flood. The estimate assumes that a block takes the shortest path from its publisher to the
+ * neighbour, and then the neighbour's link to the receiving peer. The block may not pass through the receiving peer on
+ * its way to the neighbour. Only the delays of links count, and processing takes no time.
  */
 public final class Deliveries {
     /** The arrival time that stands for a block that never arrives through a given linked peer. */

@@ -8,12 +8,12 @@ import egoist.protocol.policy.internal.UnenforcedReads;
 
 /**
  * The baseline policy {@code k-closest}: a peer links to the k peers to which it has the best direct links, meaning the
- * lowest delay, the lowest load or the highest bandwidth. The peer repeats the choice periodically, so its links change
- * only when its measurements change (EGOIST, CoNEXT 2008, sections 3.2 and 4.2).
+ * lowest delay, the lowest load or the highest bandwidth (EGOIST, CoNEXT 2008, sections 3.2 and 4.2). The peer repeats
+ * the choice periodically, and gets the same links unless its measurements have changed.
  *
- * <p>With the load metric, all of a peer's links cost the same, namely its own load. Whenever all costs are equal, the
- * other peers are ranked by their own best outgoing link instead. All peers then choose the least loaded neighbours, as
- * in the paper. Remaining ties are broken in a
+ * <p>With {@code metric: load}, a link costs the load of the peer that opens it, so all of a peer's possible links cost
+ * the same. Whenever that is so, the peer ranks each possible neighbour by the cost of that neighbour's best outgoing
+ * link instead. It thereby chooses the least loaded peers, as in the EGOIST paper. Remaining ties are broken in a
  * {@linkplain WiringProblem#tieOrder fixed order that differs for each peer}.
  */
 @UnenforcedReads

@@ -6,11 +6,12 @@ import java.util.Arrays;
 /**
  * Reconnects the overlay under policies that can leave peers unreachable, such as {@link KRandom} and {@link KClosest}.
  * If the overlay is not strongly connected, every peer replaces its most expensive link with a link to the next peer in
- * the order of ids. These <em>donated</em> links form a ring through all peers (EGOIST, CoNEXT 2008, section 3.2, and
- * ToN 2011, footnote 1).
+ * the order of ids. These <em>donated</em> links form a ring through all peers.
  *
- * <p>The papers specify neither which link a peer gives up nor the order of the ring. On public PlanetLab measurements,
- * only the rule used here reproduces the published cost ratios between the policies.
+ * <p>The ring comes from the EGOIST papers (CoNEXT 2008, section 3.2, and ToN 2011, footnote 1), which say neither
+ * which link a peer gives up nor how the peers are ordered. Both choices matter: with the most expensive link and the
+ * order of ids, simulations on public PlanetLab measurements reproduce the papers' cost ratios between the policies,
+ * and with other choices they do not.
  */
 public final class RingDonation {
     private RingDonation() {}

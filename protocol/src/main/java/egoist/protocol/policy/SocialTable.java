@@ -5,14 +5,14 @@ import egoist.protocol.overlay.internal.MultiSourcePaths;
 import java.util.Arrays;
 
 /**
- * Computes how much one peer's links shorten the paths between all pairs of peers, for the altruistic policy
- * {@link SocialBestResponse}. Any path either avoids those links, or leads to the peer and continues over one of them.
- * The total saving for a destination therefore depends only on the peer's own distance to that destination. This
- * dependence is a piecewise linear function, which a binary search evaluates without another shortest-path search.
+ * Computes how much the links of one peer, P, shorten the paths between all pairs of peers, for the altruistic policy
+ * {@link SocialBestResponse}. All pairs count equally, because P does not know which destinations matter to other
+ * peers. Memory and time are quadratic in the number of peers.
  *
- * <p>Bandwidths are converted to distances by subtracting them from {@link PathAlgebra#MAX_WIDTH}. All pairs count
- * equally, because a peer does not know which destinations matter to other peers. Memory and time are quadratic in the
- * number of peers.
+ * <p>A path that uses one of P's links first leads to P, and then follows P's own path to the destination. For one
+ * destination, the saving summed over all sources therefore depends only on the length of P's path to that destination.
+ * This class stores that sum as a piecewise linear function of the length, one function per destination. Rating a set
+ * of links then takes no further shortest-path search.
  */
 final class SocialTable {
     /**
@@ -79,6 +79,10 @@ final class SocialTable {
         return lengths;
     }
 
+    /**
+     * Converts a cost to a length, for which smaller is better. If the cost is a bandwidth, the length is
+     * {@link PathAlgebra#MAX_WIDTH} minus that bandwidth.
+     */
     private long length(long cost) {
         return algebra == PathAlgebra.ADDITIVE
                 ? Math.min(cost, WiringCost.LONGEST)

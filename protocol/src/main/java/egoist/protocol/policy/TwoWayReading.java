@@ -4,12 +4,13 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 
 /**
- * Lets one input built by {@link WiringProblemBuilder} serve both policies with one-way links and policies with
- * bidirectional links. The builder does not know which kind of policy will be used. It therefore builds the input for
- * one-way links, and attaches this record with the bidirectional version of the same links.
+ * Holds the bidirectional version of the links in a policy's input, a {@link WiringProblem}. Some policies treat links
+ * as one-way and others as bidirectional, and {@link WiringProblemBuilder} does not know which kind will receive the
+ * input. It therefore builds the input with one-way links, and attaches this record for the other kind of policy.
  *
- * <p>The record is stored in the {@code memory} field of {@link WiringProblem} and wraps the field's real value,
- * because adding a field to that public record would break existing programs.
+ * <p>Adding a field to the public record {@code WiringProblem} would break existing programs. This record is therefore
+ * stored in the existing field {@code memory}, which normally holds the policy's saved state, and that state moves into
+ * {@code own}.
  *
  * @param carrying all links in both directions
  * @param opened the links that the choosing peer has opened

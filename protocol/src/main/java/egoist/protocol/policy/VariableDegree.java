@@ -5,8 +5,9 @@ import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 
 /**
- * A neighbour selection policy that uses as few links as it can, up to k, while keeping all of a peer's paths below a
- * target length (Smaragdakis's PhD thesis, section 2.7, Algorithm 1). Each call takes one step:
+ * A neighbour selection policy that uses as few links as it can while keeping all of a peer's paths below a target
+ * length (Smaragdakis's PhD thesis, section 2.7, Algorithm 1). The configured number of links, k, is only an upper
+ * limit. Each call takes one step:
  *
  * <ul>
  *   <li>If the longest path exceeds the target, the peer makes the best replacement of one link. If that is not enough,
@@ -15,8 +16,8 @@ import java.util.Arrays;
  *       replacing one other link.
  * </ul>
  *
- * <p>Two details are not from the thesis: a new peer starts with one link, and a peer links to all others if there are
- * at most k.
+ * <p>Two details are not from the thesis. A new peer starts with one link, and a peer that has at most k possible
+ * neighbours links to all of them.
  */
 public final class VariableDegree implements WiringPolicy {
     private final long targetMicros;

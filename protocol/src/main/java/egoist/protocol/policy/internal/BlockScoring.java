@@ -3,10 +3,13 @@ package egoist.protocol.policy.internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Speeds up large simulations of a policy that scores each neighbour by how many flooded blocks (the messages of a
- * blockchain) it delivers first. Normally, each peer computes the arrival times of the blocks for itself. If the policy
- * implements this interface, the simulator's mode {@code game} can instead flood each block once for all peers that use
- * the same policy. It passes each peer the counts for its neighbours in {@link Observations#firsts}.
+ * Implemented by a policy that scores each neighbour by how many flooded blocks (the messages of a blockchain) that
+ * neighbour delivers first. Normally, the arrival times of the blocks are computed separately for each peer, which is
+ * slow in a large simulation.
+ *
+ * <p>The simulator can avoid that work in mode {@code game}, in which the peers take turns to choose their links and
+ * send no messages. There it simulates the flooding of each block once for all peers that use the policy. Each peer
+ * finds in {@link Observations#firsts} how many blocks each of its neighbours delivered first.
  */
 public interface BlockScoring {
     /** Returns the number of blocks in an epoch. */

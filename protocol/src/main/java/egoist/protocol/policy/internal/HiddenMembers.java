@@ -3,9 +3,9 @@ package egoist.protocol.policy.internal;
 import egoist.protocol.policy.WiringPolicy;
 
 /**
- * Checks whether a neighbour selection policy could leave some nodes behind a NAT or firewall without links. Those
- * nodes can link only with nodes that accept incoming connections, and each accepting node has a limited number of
- * links. The check compares the number of nodes of each kind with that limit.
+ * Checks whether an overlay has enough room for its nodes that are behind a NAT or firewall. Such a node can link only
+ * with a node that accepts incoming connections, and the neighbour selection policy limits how many links each
+ * accepting node has. If there are too few accepting nodes, some of the other nodes may be left without links.
  *
  * <p>The node's {@code deploy} command and the simulator's advice on which policy to deploy both use this check, so
  * they always agree.

@@ -5,13 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Lists the changes to the peer's behaviour that would make a log from an earlier release replay differently. A
- * <em>journal</em> is a log of all inputs of one peer, which can be replayed to reproduce the peer's decisions exactly.
- * Each constant stands for one change.
+ * Lists the changes in the behaviour of peers from one release to the next, so that old journals can still be replayed.
+ * A <em>journal</em> is a log of all inputs of one peer, and replaying it must reproduce that peer's decisions exactly.
+ * Each constant stands for one change. Add new constants at the end.
  *
- * <p>A journal begins with one line for each change that the recording peer already had, in the order of the constants.
- * During a replay, {@link WithoutRules} turns off the changes that the journal does not list. Add new constants at the
- * end.
+ * <p>The first lines of a journal name the changes that were in effect when it was written, in the order of the
+ * constants. During a replay, {@link WithoutRules} turns off the changes that the journal does not name.
  */
 public enum JournalRule {
     /** The peer breaks ties between equal links in its own order, not by id. Journals of commit 915b121 lack it. */

@@ -2,9 +2,11 @@ package egoist.protocol.policy.internal;
 
 /**
  * The parameters of a policy that rates possible neighbours by their distances to a few reference peers, called
- * <em>landmarks</em>, instead of to all peers. The policy {@code bounded-best-response} works this way. The simulator's
- * mode {@code game} recognises such a policy by this interface. It then computes the distances to the landmarks once
- * per round for all peers with the same parameters, instead of once for each peer.
+ * <em>landmarks</em>, instead of to all peers. The policy {@code bounded-best-response} works this way.
+ *
+ * <p>The simulator uses this interface in mode {@code game}, in which the peers take turns to choose their links and
+ * send no messages. To save time, it computes the distances to the landmarks once per round of turns, and shares them
+ * among all peers with the same parameters.
  */
 public interface LandmarkRule {
     /** Returns the number of peers whose distances stand for the distances to all peers. */

@@ -1,13 +1,13 @@
 package egoist.protocol.policy.internal;
 
 /**
- * Detects that a peer has had fewer links than it should for a whole period between two regular choices of links (an
- * <em>epoch</em>).
+ * Detects that a peer has had too few links for a whole <em>epoch</em>, the time between two of its periodic choices of
+ * links.
  *
- * <p>This matters for policies that score neighbours by the arrival times of messages. While a link is missing, the
- * policy is called only to add a link, and the arrival times are saved for its next regular choice. A peer that can
- * never get all its links would thus never score its neighbours. Once a link has been missing for a whole epoch, the
- * policy therefore gets the arrival times anyway.
+ * <p>Some policies score a peer's neighbours by how early they deliver messages. Normally, such a policy gets the
+ * delivery times only when the peer has all its links, and until then it only adds links. A peer that can never get all
+ * its links would thus never score its neighbours. If the shortage has lasted a whole epoch, the peer therefore gives
+ * the policy the delivery times anyway.
  */
 public final class LinkGap {
     /** Whether the peer has had all its links at some time in this epoch, and in the last one. */

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * with other peers. It queues the messages that arrive while the policy is busy, keeps the policy's timers, and limits
  * how many messages the policy may send.
  *
- * <p>It also allows the policy's {@code decide} method to run only once after the peer joins and then once per period.
- * Other policies are also run whenever a link is lost. For a gossip protocol, each such call would be an extra round,
- * so the protocol would gossip faster than its author specified whenever peers come and go.
+ * <p>This class also ensures that {@link TalkingPolicy#decide} runs only when the peer has joined and at each periodic
+ * choice of links. Unlike an ordinary policy, it does not run when a link is lost. A gossip protocol performs one round
+ * of gossip in each call of {@code decide}, so extra calls would make it gossip faster than its author specified.
  */
 public final class Mailbox {
     private static final int MAX_WAITING = 2 * Talk.BURST;

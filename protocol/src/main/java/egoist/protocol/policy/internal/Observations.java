@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * Carries the optional inputs of a neighbour selection policy, such as the ages of links or the arrival times of
  * messages. The simulator or node fills in this record, and the policy reads it through {@link Observed}.
  *
- * <p>The record is stored in the {@code memory} field of the policy's input, {@link WiringProblem}, because adding a
- * field to that public record would break existing programs. The field's real value, the policy's saved state, is kept
- * in {@code own}, and {@link WiringProblem#memory} returns only that value.
+ * <p>The policy's main input is the public record {@link WiringProblem}, and adding a field to it would break existing
+ * programs. This record is therefore stored in the existing field {@code memory}, which normally holds the policy's
+ * saved state, and that state moves into {@code own}. The policy does not notice, because {@link WiringProblem#memory}
+ * still returns only the saved state.
  *
  * @param own the memory that the policy returned last
  * @param arrivals null if deliveries are to be estimated from the links

@@ -8,11 +8,12 @@ import java.util.function.Function;
 
 /**
  * Implemented by a policy whose limit on the links per peer is a preference and not a strict rule. A peer that chooses
- * a new neighbour avoids peers that have reached the limit, unless too few others are available. A peer at the
- * limit still accepts requests, because the requester may have no other way to connect. That applies if every peer knows
- * all others; if peers know only a sample, the limit is strict.
+ * a new neighbour avoids peers that have reached the limit, unless too few others are available. The limit never forces
+ * a peer to drop a link, so it can neither partition the overlay nor cause endless changes.
  *
- * <p>The limit never forces a peer to drop a link, so it can neither partition the overlay nor cause endless changes.
+ * <p>In an overlay where every peer knows all others, a peer that has reached the limit still accepts requests for
+ * links, because the requester may have no other way to connect. In an overlay where each peer knows only a sample of
+ * the others, a peer at the limit refuses such requests.
  */
 public interface SoftLimit {
     /** Returns false if the user has written the limit, which makes it firm. */

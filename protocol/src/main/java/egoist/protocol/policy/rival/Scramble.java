@@ -16,13 +16,13 @@ import org.apache.commons.math3.util.Precision;
 
 /**
  * Models SCRamble, a neighbour selection policy for blockchain networks (Kolyvas, Antonov, Voulgaris, ICDCN 2026, arXiv
- * 2601.10277). A peer opens some links to the closest peers, and scores its remaining neighbours. For each block, the
- * scored neighbour that delivers it first earns the time by which it beat the second-fastest one. After each round of
- * blocks, random peers replace the lowest-scoring neighbours, and all scores are reset.
+ * 2601.10277). A peer opens some of its links to the closest peers. Its other neighbours compete to deliver each block
+ * first, and the winner scores the time by which it beat the runner-up. After each round of blocks, the peer replaces
+ * the lowest-scoring competitors with random peers, and resets all scores.
  *
- * <p>The model is based on descriptions of the paper. A round is the time between two periodic choices of links. Each
- * round replaces half of the paper's R exploring links, rounded up. A neighbour earns nothing for a block that no
- * second scored neighbour delivers.
+ * <p>The model is based on descriptions of the paper. A round is the time between two periodic choices of links. The
+ * parameter {@code random} sets aside a share of the links for trying random peers, and each round replaces half that
+ * many neighbours, rounded up. A block that only one competitor delivers scores nothing.
  */
 @UnenforcedReads
 public final class Scramble implements WiringPolicy {

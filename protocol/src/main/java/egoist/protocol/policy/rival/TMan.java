@@ -16,11 +16,12 @@ import java.util.stream.IntStream;
 /**
  * Models T-Man, a gossip protocol by which each peer finds its closest peers by round-trip time (Jelasity and Babaoglu,
  * ESOA 2005; Jelasity, Montresor, Babaoglu, Computer Networks 2009). A peer keeps a list of the closest peers that it
- * knows. In each cycle, it picks one of the first few, merges that peer's list and some random peers into its own list,
- * and keeps the closest. It opens one-way links to the first k.
+ * knows, and opens one-way links to the closest of them. Periodically, it picks a gossip partner from the first few
+ * entries of the list. It adds the partner's list and some random peers to its own list, and then drops the farthest
+ * entries.
  *
- * <p>Here a cycle is one periodic choice of links. The other peer's announced links stand in for its list, and only the
- * peer that starts the exchange updates its list.
+ * <p>In this model, a peer gossips once each time it makes its periodic choice of links. Instead of asking for the
+ * partner's list, the peer reads the links that the partner has announced. The partner's own list does not change.
  */
 @UnenforcedReads
 public final class TMan implements WiringPolicy {

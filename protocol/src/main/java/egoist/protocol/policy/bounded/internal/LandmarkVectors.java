@@ -7,13 +7,16 @@ import java.util.stream.IntStream;
 
 /**
  * Computes every peer's shortest distances to a few reference peers, called <em>landmarks</em>, for the policy
- * {@link BoundedBestResponse}. It also computes each peer's distance to one root peer, called its <em>height</em>. The
- * computation works like a distance-vector protocol: in each round, a peer updates its distances from those neighbours
- * whose distances have changed.
+ * {@link BoundedBestResponse}. The computation works like a distance-vector protocol: in each round, a peer updates its
+ * distances from those neighbours whose distances have changed. A distance takes 16 bits, so 64 landmarks need 128
+ * bytes per peer.
  *
- * <p>A distance takes 16 bits, so 64 landmarks need 128 bytes per peer. Several threads may share the work, and one may
- * read distances while another lowers them. The result is still deterministic, because distances only decrease, and the
- * rounds continue until all are the true shortest distances.
+ * <p>One peer is also elected as the <em>root</em>, and this class computes every peer's distance to it, called the
+ * peer's <em>height</em>. {@link BoundedSearch} uses the heights to avoid partitioning the overlay.
+ *
+ * <p>Several threads may share the work, and one thread may read distances while another lowers them. The result is
+ * still deterministic, because distances only decrease, and the rounds continue until all are the true shortest
+ * distances.
  */
 public final class LandmarkVectors {
     /** The number of epochs after which other peers become the landmarks. */

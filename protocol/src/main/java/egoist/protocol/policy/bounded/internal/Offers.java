@@ -1,14 +1,13 @@
 package egoist.protocol.policy.bounded.internal;
 
 /**
- * Rates possible link replacements for {@link BoundedSearch}. A peer's cost is the sum of its distances to a few
- * reference peers (<em>landmarks</em>). This class computes the cost that would result from replacing any one current
- * link with a link to any one probed peer. A neighbour's <em>offer</em> for a landmark is the peer's distance to that
- * landmark through the neighbour.
+ * Computes what a peer's cost would be if it replaced one of its links, for {@link BoundedSearch}. The cost is the sum
+ * of the peer's distances to a few reference peers, called <em>landmarks</em>. The distance to a landmark through one
+ * particular neighbour is that neighbour's <em>offer</em>, and the smallest offer counts.
  *
- * <p>The distances of up to 32 probed peers are stored consecutively in one array, and the choosing peer's own
- * distances are repeated in parallel arrays. The inner loops are therefore long, have no branches and use a single
- * index, so the JIT compiler can turn them into SIMD instructions.
+ * <p>Possible new neighbours are evaluated in batches of up to {@value #BATCH}. The data of a batch is laid out in long
+ * parallel arrays, so that the inner loops use a single index and have no branches. The JIT compiler can then turn
+ * those loops into SIMD instructions.
  */
 final class Offers {
     /** The greatest number of peers in a batch. */

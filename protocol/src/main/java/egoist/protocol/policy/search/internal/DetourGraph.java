@@ -4,12 +4,16 @@ import java.util.Arrays;
 
 /**
  * A copy of the overlay graph, rearranged so that the Bellman-Ford search in {@link WalkBatch} needs few passes. That
- * search looks for paths that are shorter than one peer's current paths.
+ * search finds out how much new links would shorten the paths from one peer to all destinations. To be of any use, a
+ * path over a new link must beat the peer's {@linkplain CandidateSearch second-best existing path} to the same
+ * destination. The length of that existing path is the destination's <em>cutoff</em>.
  *
- * <p>The peers are sorted by the current path length that a new path must beat. Each link's length is replaced by its
- * <em>detour</em>: how much longer the path over that link is than the current path to the link's end (see
- * {@link PathForest}). Most links with a small detour then point to a later peer in the order, so a single pass over
- * the peers follows long stretches of a path.
+ * <p>In the copy, the length of each link from u to v is replaced by its <em>detour</em>: the cutoff of u, plus the
+ * link's length, minus the cutoff of v. A new path that beats the cutoff of u by 10 ms, and continues over a link with
+ * a detour of 3 ms, beats the cutoff of v by 7 ms. Useful paths therefore consist of links with small detours.
+ *
+ * <p>The nodes are sorted by their cutoffs. Most links with a small detour then point to a later node, so a single pass
+ * over the nodes follows long stretches of a path.
  */
 final class DetourGraph {
     int[] positionOf = {};

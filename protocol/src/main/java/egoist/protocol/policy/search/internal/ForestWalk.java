@@ -3,12 +3,14 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * A faster version of the shortest-path search in {@link CandidateSearch}, which finds the destinations that a possible
- * new neighbour would bring closer. Its advantage over the current path to a destination is called the <em>lead</em>.
+ * Finds the destinations to which a peer would get a shorter path by linking to a given other peer, the
+ * <em>candidate</em>. It is a faster version of the shortest-path search in {@link CandidateSearch}. The amount by
+ * which the candidate shortens the path to a destination is the candidate's <em>lead</em> at that destination.
  *
- * <p>The lead stays the same along the links of the current shortest-path trees ({@link PathForest}), and about nine in
- * ten peers are reached over such links. This search therefore assigns one lead to a whole subtree in a sequential
- * scan. It processes the subtrees with the largest leads first, so that few are scanned twice.
+ * <p>{@link PathForest} arranges the peer's existing paths as trees. If the candidate shortens the path to one node of
+ * a tree, it shortens the paths to that node's whole subtree by at least as much. The search therefore assigns a lead
+ * to a whole subtree in one sequential scan. It takes the subtrees with the largest leads first, so that few are
+ * scanned twice.
  *
  * <p>After {@link #groupTargets} is called, the search runs on the smaller trees of {@link TargetGroups}, and reuses
  * the partial results cached in {@link GroupRows}.

@@ -3,14 +3,17 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * Caches partial results of the shortest-path searches in {@link ForestWalk}, because searches from different possible
- * neighbours often pass through the same part of the overlay. The searches run on a graph whose nodes are
- * {@linkplain TargetGroups groups of destinations}.
+ * Caches partial results of {@link ForestWalk}, which runs one shortest-path search from each possible new neighbour of
+ * a peer. Those searches often pass through the same part of the overlay. They run on a graph in which each node is a
+ * {@linkplain TargetGroups group of destinations}.
  *
- * <p>For a group that several searches have entered, the cache stores a <em>row</em>, which lists the groups that can be
- * reached from there. A later search that enters the group reads the row instead of following links. A search needs only
- * the groups that it reaches sooner than the peer's existing neighbours do. Rows are roughly sorted with those groups
- * first, so most searches read only the start of a row.
+ * <p>Once searches have entered a group several times, the cache stores a <em>row</em> for it: a list of the groups
+ * that can be reached from there. A later search that enters the group reads the row instead of following links.
+ *
+ * <p>Each entry of a row has a <em>detour</em>, the extra length of reaching the listed group by way of the row's group
+ * instead of by the existing path. A search that arrives at the row's group with a path 10 ms shorter than the existing
+ * one can improve only the entries whose detour is below 10 ms. Rows are roughly sorted by detour, so most searches
+ * read only the start of a row.
  */
 final class GroupRows {
     static final int NONE = -1;

@@ -3,14 +3,15 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * Tightens the estimates of {@link HubBounds}, which limits how much a new link could shorten a peer's paths by adding
- * up the savings through nearby <em>hubs</em> (peers with very many links). That sum is too high if several hubs
- * shorten the paths to the same destinations.
+ * Makes the upper bounds of {@link HubBounds} tighter. That class bounds how much a new link could shorten a peer's
+ * paths. It does so by adding up the savings on the paths through each <em>hub</em>, a peer with very many links. If
+ * several hubs shorten the path to the same destination, the sum counts that destination several times.
  *
- * <p>For each important hub, this class stores an array with the saving at every destination. Taking the element-wise
- * maximum of the arrays counts each destination only once. The loops use SIMD instructions, which makes them dozens of
- * times as fast as a shortest-path search. The class works only if every destination has a weight of 0 or 1 in the
- * peer's cost.
+ * <p>For each hub that shortens many paths, this class stores a <em>row</em>: an array with the saving at every
+ * destination. The element-wise maximum of the rows counts each destination only once. It is computed with SIMD
+ * instructions, dozens of times as fast as a shortest-path search.
+ *
+ * <p>Rows are stored only if the peer's cost gives every destination a weight of 0 or 1.
  */
 final class HubRows {
     static final int NONE = -1;

@@ -7,11 +7,12 @@ import java.util.Arrays;
 
 /**
  * Adds links for a peer that has fewer than it may have, before {@link SwapEngine} starts to replace links. It greedily
- * adds one link at a time, always to the peer that lowers the path costs most.
+ * adds one link at a time, always to the possible neighbour (<em>candidate</em>) that lowers the peer's path costs
+ * most.
  *
- * <p>Adding a link never increases the benefit of any other link (the benefit is submodular). A benefit that was
- * computed for an earlier link is therefore an upper bound now. After the first link, only the few possible neighbours
- * whose earlier benefit could still be the highest need to be evaluated again.
+ * <p>To choose the first link, this class computes the saving of every candidate. Adding a link can only reduce the
+ * savings of the remaining candidates (the savings are submodular). To choose each further link, it therefore evaluates
+ * a candidate again only if that candidate's old saving is large enough to win.
  */
 final class LinkGrowth {
     private int[] candidates = {};

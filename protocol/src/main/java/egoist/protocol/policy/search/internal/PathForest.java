@@ -3,13 +3,14 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * Arranges a peer's current paths, which a new link must beat, as shortest-path trees. With these trees,
- * {@link ForestWalk} quickly finds the paths that a new link would shorten. The peers are numbered in preorder, so each
- * subtree is a contiguous range of an array, and so are the links that leave the subtree.
+ * Arranges the existing paths from one peer to all destinations as shortest-path trees. With these trees,
+ * {@link ForestWalk} quickly finds the paths that a new link would shorten. The nodes of the trees are numbered in
+ * preorder, so each subtree is a contiguous range of an array.
  *
- * <p>Each link from u to v is stored with its <em>detour</em>: the current path length to u, plus the link's length,
- * minus the current path length to v. When a new path follows the link, its advantage over the current paths shrinks by
- * the detour. Links within the trees have a detour of 0.
+ * <p>Links that lead out of a subtree are stored with their <em>detours</em>. The detour of a link from u to v is the
+ * extra length of reaching v by way of u: the existing path length to u, plus the link's length, minus the existing
+ * path length to v. For example, if a new link shortens the path to u by 10 ms and the detour is 3 ms, the path to v
+ * becomes at least 7 ms shorter. The links that form the trees have a detour of 0.
  */
 final class PathForest {
     int[] positionOf = {};

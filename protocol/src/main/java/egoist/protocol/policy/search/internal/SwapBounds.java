@@ -3,14 +3,13 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * Saves {@link SwapEngine} from evaluating every possible new neighbour (<em>candidate</em>) again each time it has
- * replaced one of a peer's links. For each candidate and each link, this class remembers an upper bound on the saving
- * from replacing that link with the candidate.
+ * Lets {@link SwapEngine}, which improves a peer's links by replacing one at a time, skip possible new neighbours
+ * (<em>candidates</em>) that it has evaluated before. For each candidate and each link, this class remembers an upper
+ * bound on the saving from replacing that link with a link to the candidate. A candidate is skipped if its bounds show
+ * that it cannot beat the best replacement found so far.
  *
- * <p>After each replacement, it adjusts the bounds so that they remain valid. Each destination would be reached either
- * through the candidate or through the peer's remaining links, and the paths through the candidate never change. The
- * cost with the candidate can therefore have fallen by no more than the paths through the remaining links have
- * shortened. As in {@link BestSwap}, a saving has two parts: newly reachable destinations, and shorter paths.
+ * <p>Each replacement changes the peer's paths, so {@link #grow} then adjusts the bounds to keep them valid. As in
+ * {@link BestSwap}, a saving has two parts: newly reachable destinations, and shorter paths.
  */
 final class SwapBounds {
     private static final long UNKNOWN = Long.MAX_VALUE / 2;
@@ -120,6 +119,10 @@ final class SwapBounds {
     /**
      * Raises the upper bounds on the candidates' gains so that they remain valid after a swap. The path lengths must
      * already have been updated.
+     *
+     * <p>If a candidate replaced a link, each destination would be reached either through the candidate or through one
+     * of the other links. A swap does not change the paths through the candidate. The cost with the candidate can
+     * therefore have fallen only by as much as the swap has shortened the paths through the other links.
      */
     void grow(BestSwap made) {
         int all = links.count;

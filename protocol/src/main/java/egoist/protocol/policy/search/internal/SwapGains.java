@@ -3,13 +3,19 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * Adds up how much a link to one possible new neighbour would lower a peer's path costs, for the local search in
- * {@link SwapEngine}. It keeps two kinds of sum. The <em>gain</em> is the saving if the new link is added and no link
- * is removed. Removing an existing link has a cost, but the new link avoids a part of that cost by taking over some of
- * the removed link's paths. That part is the <em>recovery</em>, and is kept for each existing link.
+ * Adds up how much a link to one possible new neighbour would lower a peer's path costs. {@link SwapEngine} uses the
+ * result to decide which old link, if any, the new link should replace. The saving from a replacement is <em>gain -
+ * loss + recovery</em>:
  *
- * <p>Replacing an existing link therefore saves the gain, plus that link's recovery, minus the cost of removing that
- * link, which {@link TargetLengths} computes.
+ * <ul>
+ *   <li>The <em>gain</em> is the saving from adding the new link while keeping all old links.
+ *   <li>The <em>loss</em> is the rise in cost from removing the old link without adding a new one.
+ *       {@link TargetLengths} computes it.
+ *   <li>The <em>recovery</em> is the part of the loss that is avoided because the new link takes over some of the old
+ *       link's paths.
+ * </ul>
+ *
+ * <p>This class holds the gain, and one recovery for each old link.
  */
 final class SwapGains {
     private ResidualGraph graph = new ResidualGraph();

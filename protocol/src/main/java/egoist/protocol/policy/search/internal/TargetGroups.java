@@ -3,14 +3,16 @@ package egoist.protocol.policy.search.internal;
 import java.util.Arrays;
 
 /**
- * Speeds up {@link ForestWalk} by merging destinations (<em>targets</em>) whose paths any new link would shorten by the
- * same amount. In an overlay that has been optimised for a while, most peers have a single incoming link, so merging
- * makes the shortest-path trees ({@link PathForest}) much smaller.
+ * Speeds up {@link ForestWalk}, which finds the destinations (<em>targets</em>) to which a new link would give a peer
+ * shorter paths. That search runs on the trees of the peer's existing paths ({@link PathForest}). This class makes the
+ * trees smaller by merging destinations into <em>groups</em>, which the search treats as single nodes.
  *
- * <p>A peer joins the <em>group</em> of its parent in the tree if no other useful link leads to it. The two peers must
- * also have the same weight, the same first link on their best paths, and the same difference between their best and
- * second-best path lengths. Every other peer starts a new group, and is that group's <em>head</em>. Groups are numbered
- * in the preorder of their heads.
+ * <p>A destination that can usefully be reached only through its parent in the tree gains as much from a new path as
+ * the parent does, so the two can share a group. Such destinations are common: in an overlay that has been optimised
+ * for a while, most peers have a single incoming link.
+ *
+ * <p>The member of a group that is nearest to the root of the tree is the group's <em>head</em>. Groups are numbered in
+ * the preorder of their heads.
  */
 final class TargetGroups {
     int count;
@@ -74,6 +76,11 @@ final class TargetGroups {
         }
     }
 
+    /**
+     * Puts each peer into the group of its parent in the tree, or else starts a new group. A peer joins its parent if
+     * no other link of the forest leads to it. The two must also have the same weight, the same first link on their
+     * best paths, and the same difference between their best and second-best path lengths.
+     */
     private void findGroups(ResidualGraph graph, PathForest forest, TargetLengths lengths) {
         Arrays.fill(entered, 0, graph.peers, 0);
         for (int link = 0; link < forest.firstLink[graph.peers]; link++) {
