@@ -10,11 +10,11 @@ import java.util.function.LongSupplier;
 
 /**
  * Records when each neighbour delivers each published message to this node. Some neighbour selection policies need
- * these times, because they keep the neighbours that deliver first.
+ * these arrival times, because they keep the neighbours that deliver first. This class is thread-safe.
  *
- * <p>If no message has arrived for ten minutes, this class gives the policy no times, and the policy estimates them
- * from the announced link costs instead. A policy can turn that fallback off by declaring
- * {@link egoist.protocol.policy.Reads.Input#SILENCE}. This class is thread-safe.
+ * <p>If no message has arrived in the last ten minutes, the arrival times are left out of the policy's input. The
+ * policy then estimates them from the link costs that nodes announce. The exception is a policy that asks to be told
+ * when no messages arrive ({@link egoist.protocol.policy.Reads.Input#SILENCE}), which always gets the real times.
  */
 final class DeliveryScores implements PacketObserver {
     /** The time after the last message at which the policy returns to its estimates. */

@@ -8,11 +8,12 @@ import java.util.Optional;
 
 /**
  * Does the periodic disk work of a running node, on a separate thread so that a slow disk cannot block the protocol.
- * Once a second, it makes sure that the node holds the lock on its data directory, and lets the code for published
- * messages update its files in that directory.
+ * Once a second, it makes sure that the node holds the lock on its data directory, and lets the node's
+ * publish/subscribe service update its files in that directory.
  *
- * <p>It also creates the node's clock, and keeps an upper bound of the node's timestamps on disk ({@link StoredTime}).
- * After a restart, the node can therefore continue with later timestamps, even if the system clock was set back.
+ * <p>This class also creates the node's clock, which must not run backwards across a restart, even if the system clock
+ * was set back. For that purpose it keeps a time on disk that is ahead of every timestamp that the node has used
+ * ({@link StoredTime}). After a restart, the node's clock starts later than that stored time.
  */
 final class Lifetime {
     private static final long POLL_MILLIS = 1000;

@@ -13,9 +13,11 @@ import java.util.Set;
  * Creates the events that tell a node's listeners that an overlay link has opened or closed, and why. The reasons have
  * the same names as in the simulator's event log ({@link OverlayEvent.Cause}).
  *
- * <p>A change that the protocol code reports is held back until the next snapshot of the node's state
- * ({@link NodeSnapshot}), because only the snapshot shows whether the link closed because the other node left. Only the
- * thread that runs the protocol code may use this class.
+ * <p>When the protocol code reports that a link has closed, it does not say whether the node at the other end is
+ * leaving the overlay. The next periodic snapshot of this node's state ({@link NodeSnapshot}) does show that. This
+ * class therefore collects the reports, and turns them into events when that snapshot is taken.
+ *
+ * <p>Only the thread that runs the protocol code may use this class.
  */
 final class LinkEvents {
     private final List<Change> reported = new ArrayList<>();

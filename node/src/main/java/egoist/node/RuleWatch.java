@@ -10,10 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks the member names in the operator's configuration against the actual members of the overlay. It covers the
- * settings that exclude or bias links, expose and forward ports, and accept published messages. If a name there may not
- * refer to the intended member, for example because of a typo, this class adds a warning to the node's list of problems
- * ({@link NodeProblem}).
+ * Warns the operator about member names in the node's configuration that look wrong, for example a misspelt name that
+ * matches no member of the overlay. The warnings appear in the node's list of problems ({@link NodeProblem}).
+ *
+ * <p>This class checks the names in three groups of settings: those that exclude or bias links, those that expose or
+ * forward ports, and those that say whose published messages are accepted.
  */
 final class RuleWatch {
     private final Reporter reporter;

@@ -3,13 +3,16 @@ package egoist.sim.engine;
 import java.util.Arrays;
 
 /**
- * Stores the pending events of one level of the simulator's timing wheel ({@link EventQueue}). The ring has one FIFO
- * list of longs for each of {@value #SIZE} consecutive time intervals, which are called buckets. Each list is a chain
- * of fixed-size chunks in one shared array, so an append is a single array store, and allocates nothing once the array
- * has grown.
+ * Stores the pending events of one level of the simulator's hierarchical timing wheel ({@link EventQueue}). Time is
+ * divided into equal intervals, called <em>buckets</em>, and each bucket has a FIFO list of events, which are encoded
+ * as longs.
  *
- * <p>Callers identify a bucket by its absolute number, not by its position in the ring. They must keep all non-empty
- * buckets within a window of {@value #SIZE} consecutive numbers.
+ * <p>Callers number the buckets consecutively, without wrapping around. This class has only {@value #SIZE} lists, and
+ * selects one by the bucket's number modulo {@value #SIZE}. Callers must therefore keep all non-empty buckets within a
+ * window of {@value #SIZE} consecutive numbers.
+ *
+ * <p>Each list is a chain of fixed-size chunks in one shared array, so appending an event allocates nothing once that
+ * array is large enough.
  */
 final class BucketRing {
     /** Number of buckets in the ring. */

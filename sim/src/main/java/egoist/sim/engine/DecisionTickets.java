@@ -5,12 +5,13 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the pending requests of simulated peers to choose new links. Each request gets a small number, called its
- * <em>ticket</em>, under which the policy's input ({@link WiringProblem}) and the requesting peer are stored. The event
- * that completes the request therefore needs to hold only that number. The number is reused afterwards.
+ * Stores the decisions that simulated peers are waiting for. A <em>decision</em> is one call of a peer's neighbour
+ * selection policy, and takes some simulated time. This class stores the peer and the policy's input
+ * ({@link WiringProblem}) under a small number, called a <em>ticket</em>. The event that ends the decision needs to
+ * hold only the ticket, which is then free for reuse.
  *
- * <p>{@link DecisionExecutor} computes the requests. This class is separate from it because a checkpoint must save the
- * requests, but cannot save threads.
+ * <p>{@link DecisionExecutor} calls the policy, possibly on worker threads. The two classes are separate because a
+ * checkpoint must save the pending decisions, but cannot save threads.
  */
 final class DecisionTickets {
     private @Nullable WiringProblem[] problems = new @Nullable WiringProblem[16];

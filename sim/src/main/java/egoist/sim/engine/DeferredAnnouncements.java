@@ -3,17 +3,17 @@ package egoist.sim.engine;
 import egoist.protocol.Peer;
 
 /**
- * Remembers, for each simulated peer, the link-state announcements about which the peer still has to be notified. To
- * save time, the simulator stores and forwards most announcements on a peer's behalf, without calling the peer
- * ({@link FastPathFlooding}).
+ * Remembers which link-state announcements each simulated peer has not been told about yet. To save time, the simulator
+ * handles most announcements without running the receiving peer's code: it updates the peer's link-state database and
+ * forwards the announcement itself ({@link FastPathFlooding}). The peer is notified later.
  *
- * <p>This shortcut is correct only under two conditions:
+ * <p>The simulation's results stay the same only under two conditions:
  *
  * <ol>
- *   <li>A notification may be deferred only if it would not make the peer send another message, choose links or set a
- *       timer before the peer's next input.
- *   <li>All deferred notifications are delivered, in order, before the peer receives another input or is inspected.
- *       {@link Population} enforces this condition, because all access to peers goes through it.
+ *   <li>The peer would not have reacted to the announcement, apart from storing and forwarding it. Sending another
+ *       message, choosing links and setting a timer all count as reactions.
+ *   <li>The peer gets all its pending notifications, in order, before it handles any other input and before other code
+ *       reads its state. {@link Population} ensures this, because all access to peers goes through it.
  * </ol>
  */
 final class DeferredAnnouncements {

@@ -10,8 +10,11 @@ import org.jspecify.annotations.Nullable;
  * bootstrap server, from which joining peers get a list of other peers. The code calls that server the <em>roster</em>.
  *
  * <p>{@link MessageDelivery} is the implementation for simulations in which each peer knows all others.
- * {@link DirectDelivery} is used when each peer knows only a sample of the others. The default methods support
- * shortcuts for predictable messages, which only {@code MessageDelivery} takes.
+ * {@link DirectDelivery} is used when each peer knows only a sample of the others.
+ *
+ * <p>{@code MessageDelivery} can save time by skipping messages whose effect is known in advance, such as a duplicate
+ * that the receiver would ignore. The code calls this optimization the <em>fast path</em>. Most default methods of this
+ * interface exist for that optimization, and do nothing in {@code DirectDelivery}.
  */
 sealed interface Delivery permits MessageDelivery, DirectDelivery {
     /** Starts the roster. */

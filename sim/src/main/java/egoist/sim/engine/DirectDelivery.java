@@ -11,13 +11,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries protocol messages between simulated peers that know only a sample of the other peers
- * ({@link egoist.protocol.partial.internal.PartialPeer}). Such peers do not flood messages, so there are no duplicates
- * worth skipping, and this class simply queues and delivers every message. It keeps no state for pairs of peers, which
- * lets it scale to very large overlays.
+ * Carries protocol messages between simulated peers when each peer knows only a sample of the others
+ * ({@link egoist.protocol.partial.internal.PartialPeer}). Unless the network loses a message, this class puts its
+ * arrival into the event queue, and hands it to the receiver when that event is due.
  *
- * <p>The event for a message's arrival holds two numbers: the receiver's id plus {@link InFlight#FIRST_SLOT}, and the
- * array index at which this class has stored the message and its sender.
+ * <p>This class keeps no state for pairs of peers, which lets it scale to very large overlays.
  */
 final class DirectDelivery implements Delivery {
     private static final int ROSTER = IdWidth.WIDE.roster();
@@ -83,6 +81,10 @@ final class DirectDelivery implements Delivery {
         }
     }
 
+    /**
+     * Stores a message and queues its arrival. The event holds two numbers: the receiver's id plus
+     * {@link InFlight#FIRST_SLOT}, and the message's index in {@link #stored}.
+     */
     private void queue(int from, int to, Message message, long atMicros) {
         int index = firstFree;
         if (index != NONE) {

@@ -5,14 +5,22 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * Processes consecutive arrivals of flooded link-state announcements in batches, because these arrivals are most of the
- * events in a large simulation. An arrival can join a batch if the receiver would only store and forward the
- * announcement, and the delays of the forwarded copies are predictable. The result equals that of calling
- * {@link MessageDelivery#arrive} for each arrival, except that duplicates are counted earlier.
+ * Speeds up the flooding of link-state announcements, whose arrivals are most of the events in a large simulation. It
+ * handles consecutive arrivals as a batch, in three short loops that let the CPU overlap cache misses:
  *
- * <p>A batch pops the arrivals, collects the forwarded copies that may reach their receiver first, and queues those
- * copies. These three short loops let the CPU overlap cache misses. To preserve the order of events, a batch ends
- * before any other type of event, and before its first forwarded copy can arrive.
+ * <ol>
+ *   <li>Take the arrivals from the event queue.
+ *   <li>List the copies that the receivers forward to their neighbours, leaving out copies that are sure to be
+ *       duplicates.
+ *   <li>Put the arrivals of those copies into the event queue.
+ * </ol>
+ *
+ * <p>An arrival can join a batch only if its receiver would do nothing but store and forward the announcement, and if
+ * the delays to the receiver's neighbours are known in advance. To keep events in order, a batch ends before any other
+ * type of event, and before any copy that it forwards can arrive.
+ *
+ * <p>The result is the same as that of calling {@link MessageDelivery#arrive} for each arrival, except that duplicates
+ * are counted earlier.
  */
 final class FloodBatch {
     private static final int ANNOUNCEMENT = Message.Kind.ANNOUNCEMENT.ordinal();

@@ -10,14 +10,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the messages that simulated peers have sent and that have not arrived yet. Each message object is stored once,
- * in a numbered <em>slot</em>, with a count of its copies in the event queue. An arrival event therefore holds only the
- * slot, the sender and the receiver, and sending another copy allocates nothing.
+ * Stores the messages that simulated peers have sent and that have not arrived yet. A message may be on its way to
+ * several receivers, but is stored only once, in a numbered <em>slot</em>. The event for each arrival holds only the
+ * slot number, the sender and the receiver, so sending another copy allocates nothing.
  *
- * <p>For a flooded link-state announcement, the slot also records which peers have received it ({@link Flood}). The
- * simulator can thus drop duplicates without calling the receiver. With five links per peer, four of five copies are
- * duplicates. Such a slot stays valid through the microsecond in which the last copy arrives, even if that copy was
- * only counted and never queued.
+ * <p>Link-state announcements are flooded, so most of their copies reach a peer that already has the announcement. The
+ * slot of an announcement therefore also records which peers have received it ({@link Flood}). The simulator uses that
+ * record to drop duplicates without running the receiver's code.
  */
 final class InFlight {
     /**
@@ -138,6 +137,7 @@ final class InFlight {
         return slot;
     }
 
+    /** An announcement stays stored through the microsecond in which its last copy arrives, queued or not. */
     private boolean hasEnded(int slot, long nowMicros) {
         return slots[slot * STRIDE] == 0 && Objects.requireNonNull(floods[slot]).lastMicros < nowMicros;
     }

@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Carries protocol messages between simulated peers when each peer knows all others and floods link-state
- * announcements. It counts a message as traffic when the message is sent, queues its arrival, and delivers it if the
- * receiver is online at that time, even if the receiver has restarted in between.
+ * announcements. It counts a message as traffic when the message is sent, and queues its arrival. The message is
+ * delivered if the receiver is online when it arrives, even if the receiver has restarted in between.
  *
- * <p>If the shortcuts for predictable messages are enabled, this class calls {@link FastPathFlooding} and
- * {@link FastPathPings} to avoid queueing messages whose effect is already known.
+ * <p>The simulator can save time by skipping messages whose effect is known in advance, such as a duplicate that the
+ * receiver would ignore. If this optimization (the <em>fast path</em>) is enabled, {@link FastPathFlooding} decides
+ * which announcements to skip, and {@link FastPathPings} decides which pings to skip.
  */
 final class MessageDelivery implements Delivery {
     /**

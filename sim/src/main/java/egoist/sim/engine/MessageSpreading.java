@@ -18,12 +18,12 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates the publishing of application messages and their forwarding through the overlay. A scenario can define
- * several classes of messages, each with its own size, rate and forwarding rule, and one instance handles one class.
- *
- * <p>Each online peer gets a {@link SpreadingPeer}, which runs the forwarding code, when the peer first publishes or
- * receives a message of the class. Different classes affect each other only by competing for bandwidth in the shared
+ * Simulates how peers publish application messages and forward them through the overlay. A scenario can define several
+ * classes of messages, which may differ in their size, their rate, and the way in which peers forward them. One
+ * instance handles one class. Different classes affect each other only by competing for bandwidth in the shared
  * {@link MessageTransport}.
+ *
+ * <p>Each online peer's forwarding is done by a {@link SpreadingPeer}, which is created when it is first needed.
  */
 final class MessageSpreading {
     /** Event type code: the next message is due. */

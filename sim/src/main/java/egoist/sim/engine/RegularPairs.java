@@ -3,13 +3,13 @@ package egoist.sim.engine;
 import java.util.Arrays;
 
 /**
- * Records, for each pair of simulated peers, whether hearing from one peer could change the failure detector of the
- * other. Peer B is called <em>regular</em> to peer A if A considers B alive and awaits no reply from B. A message from
- * B then tells A's failure detector nothing new, so the simulator may take a shortcut instead of delivering the
- * message.
+ * Records, for each pair of simulated peers A and B, whether A considers B alive and awaits no reply from B. If so, B
+ * is called <em>regular</em> to A. A message from B then tells A's failure detector nothing new, so the simulator may
+ * be able to skip the message to save time.
  *
- * <p>The bit matrix is stored twice, by rows and by columns. {@link FastPathPings} reads what one peer believes about
- * many others, and {@link FastPathFlooding} reads what many peers believe about one.
+ * <p>The data form a matrix with one bit for each pair. The matrix is stored twice, by rows and by columns, so that two
+ * kinds of query are fast. {@link FastPathPings} asks what one peer believes about many others, and
+ * {@link FastPathFlooding} asks what many peers believe about one.
  */
 final class RegularPairs {
     private final int words;

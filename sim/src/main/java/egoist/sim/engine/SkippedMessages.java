@@ -1,10 +1,12 @@
 package egoist.sim.engine;
 
 /**
- * Keeps the count of arrived messages correct when the simulator saves time by not queueing a message, such as a
- * duplicate that the receiver would ignore (see {@link FastPathFlooding}). The caller adds the time at which the
- * message would have arrived. The message is included in the count once the simulated clock has passed the millisecond
- * of that arrival.
+ * Counts the arrivals of messages that the simulator skips. To save time, the simulator creates no event for a message
+ * that would have no effect, such as a duplicate that the receiver would ignore (see {@link FastPathFlooding}). Such a
+ * message must still appear in the number of messages that have arrived.
+ *
+ * <p>For each skipped message, the caller passes the time at which it would have arrived. This class counts the message
+ * once the simulated clock has passed that time, with a resolution of one millisecond.
  */
 final class SkippedMessages {
     /** The furthest that an arrival may lie in the future when it is added, in microseconds. */

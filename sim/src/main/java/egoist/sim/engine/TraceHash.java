@@ -4,11 +4,11 @@ import egoist.protocol.annotation.Internal;
 
 /**
  * A 64-bit fingerprint of a simulation, used to check that two simulations took the same course. It is a running hash
- * of the time, the type and the peers of each event, in order.
+ * over the inputs that the peers handle, in order. Each input contributes its time, its type and the peers involved.
  *
- * <p>The simulator adds every input of a peer to the hash, except pings, pongs and link-state announcements that are
- * not new to the peer. The hash therefore stays the same when the simulator skips those messages to save time.
- * Measurements and the number of threads do not affect the hash either.
+ * <p>The hash leaves out all pings and pongs between peers. It also leaves out any link-state announcement that tells
+ * its receiver nothing new. The simulator may skip those messages to save time, and doing so must not change the hash.
+ * Taking measurements or using more threads does not change it either.
  *
  * @hidden
  */

@@ -21,11 +21,12 @@ import java.util.function.Supplier;
 
 /**
  * Prepares the neighbour selection policies for one simulation ({@link Cell}) by giving them information that is not
- * part of their normal input. For example, some baseline policies need the delays between all pairs of peers, and a
- * user's policy may ask for a random key for each peer.
+ * part of their normal input. For example, some built-in policies that serve as baselines need the delays between all
+ * pairs of peers, and a user's policy may ask for a random key for each peer.
  *
- * <p>It also tells the applications that are measured on the final overlay, such as a broadcast, how the policy affects
- * forwarding, for example that it allows no relaying.
+ * <p>A policy can also affect how application messages, such as a broadcast, travel over the overlay. It may forbid
+ * peers to relay messages, or make the source of a message send extra copies to random peers. {@link #forApplications}
+ * adds these two effects to the input of the code that simulates such messages.
  */
 final class CellBaselines {
     private CellBaselines() {}

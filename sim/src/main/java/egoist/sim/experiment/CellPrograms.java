@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Creates fresh instances of the neighbour selection policies and forwarding rules that a user has supplied as code,
- * for use in one simulation ({@link Cell}). State that the user's code keeps therefore cannot carry over from one
- * simulation to the next. Closing this object closes all instances that it created. Built-in policies are shared
- * between simulations instead.
+ * Creates fresh instances of a user's own code for one simulation ({@link Cell}), so that no state in that code carries
+ * over to the next simulation. Closing this object closes all instances that it created.
+ *
+ * <p>A user can supply two kinds of code: neighbour selection policies, and <em>forwarding rules</em>, which choose the
+ * neighbours to which a peer passes a published message. Built-in policies get no fresh instances, and are shared
+ * between simulations.
  */
 final class CellPrograms implements AutoCloseable {
     private final List<CheckedPolicy> made = new ArrayList<>();

@@ -24,11 +24,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sets up the application messages that peers publish during one simulation ({@link Cell}), as the {@code messages}
- * block of the scenario describes them. If lost messages are to be fetched again ({@code messages.repair}), the
- * simulator spreads them with the code of real nodes. Otherwise this class runs a simpler model that only applies the
- * forwarding rule ({@link UnrepairedMessages}).
+ * block of the scenario describes them. That block names a <em>forwarding rule</em>, such as flooding, which chooses
+ * the neighbours to which a peer passes each message.
  *
- * <p>If the scenario asks for a log of every delivery, this class also keeps the log's files open until it is closed.
+ * <p>The setting {@code messages.repair} determines how the messages are simulated. If it is true, the simulated peers
+ * run the same code as real nodes, which follows the forwarding rule and also fetches any messages that a peer has
+ * missed. If it is false, a simpler model ({@link UnrepairedMessages}) follows only the forwarding rule, and a missed
+ * message stays lost.
+ *
+ * <p>If the scenario asks for a log of every delivery, this object also opens that log. {@link #close} closes it.
  */
 final class CellPublishing implements AutoCloseable {
     private static final int PROGRESS_STEPS = 1000;

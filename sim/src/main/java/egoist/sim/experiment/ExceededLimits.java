@@ -12,12 +12,18 @@ import egoist.sim.scenario.Scenario;
 import java.util.List;
 
 /**
- * Creates a warning for the user if a peer ends a simulation with more links than its policy allows. It applies to mode
- * {@code game} ({@link egoist.sim.game.WiringGame}), in which peers choose their links in turn. When all peers have the
- * same settings, the simulator may leave it to the policy to respect that limit, and the policy can miss two cases.
+ * Creates a warning for the user if a peer ends a simulation with more links than its neighbour selection policy
+ * allows. It applies to mode {@code game} ({@link egoist.sim.game.WiringGame}), in which peers choose their links in
+ * turn.
  *
- * <p>First, links may be added to form a ring that keeps the overlay connected. Second, two peers that have opened
- * links to each other count as having one link, which becomes two links when one of the peers moves its link elsewhere.
+ * <p>If all peers have the same settings, the simulator may not enforce the limit, and rely on the policy to choose
+ * only neighbours that have room. A peer can then exceed its limit in ways such as these:
+ *
+ * <ul>
+ *   <li>The simulator repairs a disconnected overlay by linking all peers in a ring, regardless of their limits.
+ *   <li>Peers A and B have each opened a link to the other, which counts as one link. A then replaces its link to B
+ *       with a link to C. B's link to A remains, so A now has two links.
+ * </ul>
  */
 final class ExceededLimits {
     private ExceededLimits() {}

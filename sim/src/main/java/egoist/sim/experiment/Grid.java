@@ -19,13 +19,13 @@ import java.util.stream.Stream;
 
 /**
  * Lists all simulations ({@link Cell}) of a parameter sweep. There is one simulation for each combination of policy,
- * number of peers, metric, number of links per peer, random seed, and any further settings that the scenario varies.
- * The condition {@code where} can exclude some combinations.
+ * number of peers, metric, number of links per peer, and random seed.
  *
- * <p>One combination of values of the further settings is called a {@link Point}. The grid holds a complete scenario
- * for each such combination.
+ * <p>A scenario can also vary other settings, such as the churn. One choice of values for those other settings is
+ * called a {@link Point}. The combinations above are repeated for each point.
  *
- * @param scenarios the scenario for each combination of the further settings, in the order of the sweep
+ * @param scenarios the complete scenario for each point, in the order of the sweep
+ * @param where a filter; combinations that do not satisfy it are left out
  * @hidden
  */
 @Internal

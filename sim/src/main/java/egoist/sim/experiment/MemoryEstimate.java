@@ -21,9 +21,12 @@ import java.util.Set;
  * An estimate of the peak heap memory that a set of simulations will need, made before they start. It is accurate to
  * within a factor of two, and does not include the data files that a scenario reads.
  *
- * <p>For mode {@code protocol}, which simulates every message, the formula is fitted to the peak of the live heap while
- * all peers join. For mode {@code game} ({@link egoist.sim.game.WiringGame}), in which peers only choose their links in
- * turn, the formula adds up the tables of link costs, the links, and the measurements of every round.
+ * <p>Mode {@code protocol} simulates every message, and its memory use peaks while the peers join. Its estimate comes
+ * from a formula that was fitted to measurements of that peak.
+ *
+ * <p>In mode {@code game} ({@link egoist.sim.game.WiringGame}), peers only choose their links in turn. Its estimate is
+ * the sum of the sizes of the main data structures: the tables of link costs, the links, and the results of every
+ * round.
  *
  * @param bytes the estimated peak
  * @param biggest a description of the largest part

@@ -9,9 +9,11 @@ import java.util.stream.Stream;
 
 /**
  * Roughly predicts how much CPU time and heap memory a simulation needs for the application messages that its peers
- * publish. The prediction depends on the rate and size of the messages, the forwarding rule, and the size of the
- * overlay. It is 0 if the scenario publishes no messages. {@link TimeEstimate} and {@link MemoryEstimate} add it to
- * their estimates for the overlay itself.
+ * publish. {@link TimeEstimate} and {@link MemoryEstimate} add this prediction to their estimates for the overlay
+ * itself.
+ *
+ * <p>The prediction depends on the size of the overlay, on the rate and size of the messages, and on whether peers
+ * flood each message or receive only one copy of it. It is 0 if the scenario publishes no messages.
  */
 final class MessageModel {
     /** The CPU time for one packet, from its sending to its effect. */

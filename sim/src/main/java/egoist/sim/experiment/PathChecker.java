@@ -27,13 +27,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the pairs of peers that have no path through the overlay, at frequent times during a simulation
- * ({@link PathChecks}). Most outages last only seconds. The measurements of path costs are much rarer, so they would
- * miss such an outage or overstate its length.
+ * Finds the pairs of peers that have no path through the overlay. This check runs often during a simulation
+ * ({@link PathChecks}), because most outages last only seconds. Path costs are measured much less often, so those
+ * measurements would miss such an outage or overstate its length.
  *
- * <p>Usually the strongly connected components of the overlay show all pairs without a path. That method fails if paths
- * have a hop limit or if peers cheat. Each check then searches for paths from a subset of the peers, and successive
- * checks use different subsets.
+ * <p>Usually a check finds the pairs from the strongly connected components of the overlay. However, a path in the
+ * graph may be unusable if routes have a hop limit, or if cheating peers mislead the routing. In those cases, a check
+ * instead computes the routes that start at a subset of the peers. Successive checks use different subsets.
  */
 final class PathChecker {
     /** A check gives up on the components of a large overlay after the time of this many searches. */

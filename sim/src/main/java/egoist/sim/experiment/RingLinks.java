@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * Decides whether a simulated policy gets a fallback ring, and counts the links in that ring. When the chosen links
- * leave the overlay disconnected, each peer gives up one link to form a ring through all peers
- * ({@link egoist.protocol.policy.RingDonation}). Policies that model other systems run without this ring by default,
- * unless their own rules cannot keep an overlay connected.
+ * Decides whether a simulation may repair a disconnected overlay with a ring. In that repair, each peer replaces one of
+ * the links that its neighbour selection policy chose with a link to the next peer by id
+ * ({@link egoist.protocol.policy.RingDonation}). For a policy that imitates another system, such as Bitcoin, the repair
+ * is off by default, unless the policy cannot keep an overlay connected without it.
  *
- * <p>The count appears in the results, and shows how many of the links the policy did not choose itself.
+ * <p>This class also counts the links in the ring. The count appears in the results, and shows how many links the
+ * policy did not choose itself.
  */
 final class RingLinks {
     private RingLinks() {}

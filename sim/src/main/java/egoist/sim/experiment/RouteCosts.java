@@ -12,11 +12,14 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Measures how much longer routes become if peers do not know the whole overlay, and must route by their distances to a
- * few landmark peers ({@link LandmarkRoutes}). It applies to the final overlay of the policy
- * {@link egoist.protocol.policy.bounded.internal.BoundedBestResponse}, whose peers keep such distances. The results are
- * the mean cost of those routes, their stretch relative to the shortest paths, and the fraction of pairs that have no
- * such route.
+ * Measures how much longer routes become if peers do not know the whole overlay. Each peer then knows only its
+ * distances to a few reference peers, called <em>landmarks</em>, and finds routes from those distances
+ * ({@link LandmarkRoutes}).
+ *
+ * <p>The measurement is made at the end of a simulation, and only if the peers run the policy
+ * {@link egoist.protocol.policy.bounded.internal.BoundedBestResponse}, which maintains such distances. It has three
+ * results: the mean cost of the routes, their stretch relative to the shortest paths, and the fraction of pairs of
+ * peers that find no route.
  */
 final class RouteCosts {
     private RouteCosts() {}

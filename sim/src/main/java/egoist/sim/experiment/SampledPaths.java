@@ -17,10 +17,12 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates the path costs of a simulated overlay that is too large for an all-pairs search, by computing the paths
- * from only a sample of the online peers. It serves the modes in which peers exchange messages. Mode {@code game}
- * ({@link egoist.sim.game.WiringGame}), which simulates no messages, draws its sample in the same way. Without churn,
- * all modes therefore measure from the same peers, and their results can be compared.
+ * Estimates the path costs of a simulated overlay that is too large for an all-pairs search. It computes only the paths
+ * that start at a sample of the online peers.
+ *
+ * <p>This record is used in the modes {@code protocol} and {@code live}, in which peers exchange messages. Mode
+ * {@code game} ({@link egoist.sim.game.WiringGame}) has its own measuring code, but picks the same sample if there is
+ * no churn. The results of all three modes can therefore be compared.
  *
  * @param count the number of peers in the sample
  * @param weights for each peer, the weight that it gives to each destination; null if all weights are equal

@@ -7,12 +7,14 @@ import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Corrects a simulation's mean cost for outages that fall between its measurements. The mean cost includes a penalty
- * for each pair of peers without a path. Path costs are measured only occasionally, whereas the fraction of pairs
- * without a path is checked often and averaged over time ({@link PathChecker}).
+ * Corrects the results of a simulation for short outages, during which some pairs of peers have no path through the
+ * overlay. Path costs are measured only occasionally, so those measurements can miss an outage. {@link PathChecker}
+ * therefore counts the pairs without a path much more often.
  *
- * <p>This class combines both: {@code cost = pathCost * (1 - fraction) + penalty * fraction}. It also corrects the
- * other results that depend on that fraction.
+ * <p>This class recomputes the mean cost over all pairs as {@code pathCost * (1 - fraction) + penalty * fraction}. Here
+ * {@code pathCost} is the mean cost of the paths that exist, {@code penalty} is the cost charged for a missing path,
+ * and {@code fraction} is the fraction of pairs without a path, averaged over time. The other results that depend on
+ * {@code fraction} are corrected too.
  */
 final class TimeMeans {
     private TimeMeans() {}

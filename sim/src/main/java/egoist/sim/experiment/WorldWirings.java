@@ -15,9 +15,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Maps the contents of a user's input files to the peers of one simulation. A file may give fixed links, or weights
- * that make some destinations more important than others, and may name the hosts of a measured data set. Which peer
- * runs on which host depends on the random seed. The names can therefore be converted to peer ids only after the
+ * Converts the host names in a user's input files to the peer ids of one simulation. Such a file lists either fixed
+ * links, or weights that make some destinations more important than others. If the simulated network is built from
+ * measurements between real hosts, the file may identify peers by the names of those hosts.
+ *
+ * <p>Which peer runs on which host depends on the random seed. The names can therefore be converted only after the
  * simulated network ({@link egoist.sim.network.World}) has been generated.
  */
 final class WorldWirings {

@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  * was the first to deliver a new block.
  *
  * <p>This class is used for large overlays in mode {@code game} ({@link WiringGame}), in which peers choose their links
- * in turn. It floods each block once at the start of a round, and derives the counts of all peers from that flood. In a
- * small overlay each peer computes the floods for itself, which takes quadratic time per round.
+ * in turn. At the start of a round, it simulates the broadcast of each block once, and derives the counts of all peers
+ * from the arrival times. Small overlays do not use this class: there the broadcasts are simulated again in every
+ * peer's turn, which takes quadratic time per round.
  *
  * @param weights for each peer, the weight that it gives to each destination; null if all weights are equal
  */

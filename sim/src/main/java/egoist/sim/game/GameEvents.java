@@ -11,12 +11,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the links that peers open and the requests that they refuse in mode {@code game} ({@link WiringGame}). If an
- * event log is wanted, it also reports each change as an {@link OverlayEvent} with a timestamp.
+ * Records the changes of links in mode {@code game} ({@link WiringGame}), in which peers choose their links in turn. It
+ * counts the links that peers open and the link requests that peers refuse. If the simulation keeps an event log, this
+ * class also reports each change as an {@link OverlayEvent}.
  *
- * <p>In this mode, peers choose their links in turn, and a turn takes no simulated time. To give each turn its own
- * timestamp, this class spreads the turns evenly over their round (<em>epoch</em>), before the measurement that ends
- * the round. The initial links have the time 0.
+ * <p>Each event needs a timestamp, but a turn takes no simulated time. Only a round (<em>epoch</em>), in which every
+ * peer has one turn, has a duration. This class therefore gives the turns evenly spaced times between the start and the
+ * end of their round. The initial links have the time 0.
  */
 final class GameEvents {
     private final @Nullable Consumer<OverlayEvent> sink;

@@ -7,12 +7,13 @@ import java.util.List;
 
 /**
  * Assigns timestamps to the custom measurements that a user's policy records in mode {@code game} ({@link WiringGame}),
- * in which peers choose their links in turn. The timestamps must never decrease.
+ * in which peers choose their links in turn. A value that is recorded during a peer's turn gets the time of that turn.
+ * A value that is recorded in a timer callback gets the time at which the timer was due.
  *
- * <p>A value recorded in a timer callback gets the time at which the timer was due. A value recorded during a peer's
- * turn gets the time of that turn. However, all turns of a round run before the timers that fall due in that round.
- * Values from turns are therefore buffered until a timer records a value or the round ends. Their timestamps are then
- * lowered to that time if necessary.
+ * <p>Timestamps must never decrease, but the simulation runs all turns of a round before the timers of that round. For
+ * example, a turn at 50 s may run before a timer that was due at 20 s. This class therefore holds back the values from
+ * turns until a timer records a value or the round ends. If the timer in the example records a value, the turn's values
+ * get the timestamp 20 s too.
  */
 final class GameRecords {
 

@@ -16,10 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the queries that the policy {@link egoist.protocol.policy.bounded.internal.BoundedBestResponse} makes about
- * other peers in mode {@code game} ({@link WiringGame}), where no real messages are sent. It gives the policy only what
- * a real peer could find out. A ping yields half the round-trip time, never the true one-way delay. The distances to
- * the landmark peers, from which the policy estimates path costs, are computed from the link costs that peers announce,
- * even if those costs are false.
+ * other peers in mode {@code game} ({@link WiringGame}), where no messages are sent. That policy pings possible
+ * neighbours. It also estimates path costs from each peer's distances to a few reference peers, called
+ * <em>landmarks</em>.
+ *
+ * <p>The answers contain only what a real peer could find out. A ping yields half the round-trip time, never the true
+ * one-way delay. The distances to the landmarks are computed from the link costs that peers announce, even if those
+ * costs are false.
  */
 final class GameSurroundings extends TableSurroundings {
     /** The number of random pairs from which the mean length of a direct link is estimated. */

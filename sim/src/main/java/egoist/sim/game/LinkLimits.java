@@ -15,13 +15,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces each peer's maximum number of links in mode {@code game} ({@link WiringGame}), in which peers choose their
- * links in turn. It is needed when the policies cannot enforce the limits themselves. For example, a policy knows only
- * its own limit, but peers in another group may have a lower one.
+ * links in turn. It is needed when the neighbour selection policies cannot enforce the limits themselves. For example,
+ * the policy of one peer does not know that another peer is configured with a lower limit.
  *
- * <p>A peer that has reached its limit refuses new incoming links, except those of the ring that keeps the overlay
- * connected ({@link egoist.protocol.policy.RingDonation}). A peer that is over its limit at the end of a round closes
- * incoming links, and closes ring links last. If a peer's policy has its own rule for accepting links,
- * {@link GameProblems#screen} enforces that peer's limit instead.
+ * <p>A peer that has reached its limit refuses new incoming links. A peer that is nevertheless over its limit at the
+ * end of a round closes some of its incoming links.
+ *
+ * <p>A disconnected overlay may be repaired with a ring of links through all peers
+ * ({@link egoist.protocol.policy.RingDonation}). The links of that ring are never refused, and are closed last.
+ *
+ * <p>If a peer's policy has its own rule for accepting links, {@link GameProblems#screen} enforces that peer's limit
+ * instead of this class.
  */
 final class LinkLimits {
     /**

@@ -21,11 +21,14 @@ import java.util.stream.IntStream;
 
 /**
  * Measures how well a neighbour selection policy serves a new peer that joins an existing overlay, which another policy
- * may have built. The result is the new peer's cost divided by the cost that it would have with {@link BestResponse},
- * the policy that minimizes a peer's own cost. The experiment is from section V.D of the EGOIST paper (ToN 2011).
+ * may have built. The experiment is from section V.D of the EGOIST paper (ToN 2011).
  *
- * <p>Each new peer joins separately, opens k links, and has no incoming links. Its cost is the mean cost of its paths
- * to all existing peers, or their mean bottleneck bandwidth if the metric is bandwidth.
+ * <p>Each new peer is tested on its own: it opens the configured number of links, and no peer links to it. Its
+ * <em>cost</em> is the mean cost of its paths to all existing peers. If the metric is bandwidth, the cost of a path is
+ * its bottleneck bandwidth.
+ *
+ * <p>The result is a ratio: the new peer's cost with the tested policy, divided by its cost with {@link BestResponse},
+ * the policy that optimizes a peer's own cost.
  *
  * @hidden
  */

@@ -12,12 +12,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates the path costs of a {@linkplain GameConfig#large large} overlay after each round (<em>epoch</em>) of mode
- * {@code game}, in which peers choose their links in turn. It computes the paths from only a sample of the peers. The
- * final rounds give the reported cost, and use the full sample size that {@code game.sources} sets. Earlier rounds
- * appear only in the time series, and use at most eight peers.
+ * {@code game}, in which peers choose their links in turn. To save time, it computes only the paths that start at a
+ * sample of the peers.
  *
- * <p>The first round with the full sample is measured with both samples. All earlier estimates are multiplied by the
- * ratio of those two results, so that the time series has no jump.
+ * <p>There are two sample sizes. The last rounds determine the simulation's result, so they use a large sample, whose
+ * size is the setting {@code game.sources}. Earlier rounds appear only in the time series, so they use a small sample
+ * of at most eight peers.
+ *
+ * <p>Switching samples would cause a jump in the time series. This class therefore measures one round with both
+ * samples, and scales all earlier estimates by the ratio of the two results.
  */
 final class SampledEpochs {
     /** The number of sources in an epoch whose cost is not reported. */

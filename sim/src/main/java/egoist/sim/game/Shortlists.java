@@ -23,13 +23,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Speeds up large overlays in mode {@code game} ({@link WiringGame}), in which peers choose their links in turn. It
- * offers a peer's policy only a short list of candidate neighbours, so that the link costs to all other peers need not
- * be computed. The list has the current neighbours, some random peers, the next peer by id, and as many nearest peers
- * as the policy needs ({@link WiringPolicy#nearestNeeded}). The policy chooses as it would among all peers, except that
- * its random links are drawn from the list.
+ * Speeds up the simulation of large overlays in mode {@code game} ({@link WiringGame}), in which peers choose their
+ * links in turn. A peer's neighbour selection policy is offered only a short list of candidates, so that the costs of
+ * links to all other peers need not be computed.
  *
- * <p>This class is not thread-safe, and each policy input that it returns is valid only until the next call.
+ * <p>The list holds the peer's current neighbours, some random peers, and the peer with the next id. If the policy
+ * looks for nearby peers, the list also holds as many of the nearest as the policy asks for
+ * ({@link WiringPolicy#nearestNeeded}). The list affects only the links that a policy picks at random: they are drawn
+ * from the list instead of from all peers.
+ *
+ * <p>This class is not thread-safe. Each list is valid only until the next one is requested.
  */
 final class Shortlists {
     private final WiringPolicy policy;

@@ -6,12 +6,13 @@ import egoist.protocol.policy.internal.Renumbering;
 import java.util.Arrays;
 
 /**
- * Converts between two numberings of the peers, when a scenario runs on real nodes. The scenario numbers all peers from
- * 0, whereas each node calls itself 0. For example, the scenario's peer 2 uses the local ids 1, 2, 0 and 3 for the
- * scenario's peers 0, 1, 2 and 3.
+ * Converts between two numberings of the peers, when a scenario runs on real nodes. The scenario gives each peer one
+ * id, counting from 0. A node uses <em>local ids</em> instead, in which the node itself is always 0. The peers with a
+ * lower scenario id than the node move up by one, and all other ids stay the same. That includes negative ids, such as
+ * that of the bootstrap server.
  *
- * <p>The other peers keep their order, so that a node draws the same peers from a list as the simulator does with the
- * same random numbers. Negative ids, such as that of the bootstrap server, are not changed.
+ * <p>This conversion keeps the other peers in their order. With the same random numbers, a node therefore picks the
+ * same peers from a sorted list as the simulator does.
  *
  * @param self the node's id in the scenario; if it is 0, both numberings are the same
  */

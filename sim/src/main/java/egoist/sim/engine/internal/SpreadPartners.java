@@ -8,10 +8,12 @@ import egoist.protocol.partial.internal.PartialPeer;
 import java.util.Arrays;
 
 /**
- * Lists the neighbours of a peer that knows only a sample of the overlay ({@link PartialPeer}), in the format that the
- * code for forwarding published messages needs ({@link PartnerSet}). The list has every peer with which this peer has a
- * link in either direction, and the cost of each link. The neighbours to which the peer can send overlay traffic come
- * first.
+ * Tells the code that forwards published messages who a simulated peer's neighbours are. It is used when each peer
+ * knows only a sample of the overlay ({@link PartialPeer}).
+ *
+ * <p>The result ({@link PartnerSet}) lists every neighbour with the cost of the link to it, no matter which end opened
+ * the link. A link may be one-way, so the neighbours to which the peer can send come first, followed by those from
+ * which it only receives.
  */
 public final class SpreadPartners {
     /** The costs of links, and in-links that carry no announcements, are read again after this time. */
