@@ -2,7 +2,7 @@
 name: budget
 description: >
   How much control traffic do short paths cost among 1,000 peers that join and leave, if each peer knows only 30 others? Bounded
-  best response runs with several budgets, and each rival with and without its limit of 14 links.
+  best response runs with several budgets, and each baseline with and without its limit of 14 links.
 compare: {by: path-cost, against: scramble-limited}
 mode: protocol
 protocol: {view: partial}

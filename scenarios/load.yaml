@@ -35,5 +35,5 @@ sweep:
       - "{rule: raptorcast, pieces: 64}"
       - "{rule: raptorcast, pieces: 64, redundancy: 1.25}"
   repair: {key: messages.repair, values: [false, true]}
-# The rules run alone on a game's links, which is fastest. Only trees also run with the code of nodes.
+# The rules run alone on the links of mode game, which is fastest. Only trees also run with the code of nodes.
 where: mode = game and repair = false or mode = protocol and repair = true and rule = tree

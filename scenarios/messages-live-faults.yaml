@@ -2,7 +2,7 @@
 name: messages-live-faults
 description: >
   Do trees beat gossip on real nodes if a fifth of the uplinks are ten times slower, or if a fifth of the peers withhold
-  messages? Two fast, honest peers publish 62 kB. Each live cell takes 55 s of real time, and twice that with withholders.
+  messages? Two fast, honest peers publish 62 kB. Each live simulation takes 55 s of real time, and twice that with withholders.
   On two cores, run it with -j 1.
 compare: {by: messages-p90-ms, among: messages.forwarding, against: gossip}
 mode: [protocol, live]

@@ -2,7 +2,7 @@
 name: messages-live
 description: >
   Do messages spread on real nodes as they do in the simulator? The same messages of 62 kB are published in both modes, and
-  spread by flooding and along trees. Each live cell takes 90 s of real time.
+  spread by flooding and along trees. Each live simulation takes 90 s of real time.
 compare: {by: messages-p90-ms, among: mode, against: protocol}
 mode: [protocol, live]
 peers: 16

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: partial-views
 description: >
-  What does bounded best response lose if peers learn everything from messages? Compares a game, in which peers get exact distances
+  What does bounded best response lose if peers learn everything from messages? Compares mode game, in which peers get exact distances
   for free, with peers that each know 30 others, on the same networks and from the same sources.
 # With churn:
 #   egoist sim run partial-views --set mode=protocol --set peers=1000,10000 --set 'churn={model: exponential, begin: 60s}' --out results/churn

@@ -3,7 +3,7 @@ name: rivals-cheaters
 description: >
   What do false announcements cost honest peers, under Egoist's policies and those of other overlay systems? 16 of 50 peers
   announce a tenth of, twice or ten times their true link costs. Peers route by announced costs and are evaluated by true ones.
-  The measure others-cost-to-honest in measures-summary.csv is the honest peers' cost, relative to the same game without cheating.
+  The measure others-cost-to-honest in measures-summary.csv is the honest peers' cost, relative to the same simulation without cheating.
 compare: {by: others-cost-to-honest}
 mode: game
 peers: 50

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: scaling
 description: >
-  Does exact best response keep its lead over its strongest rivals as overlays grow? Every policy has five directed links for each
+  Does exact best response keep its lead over the strongest baselines as overlays grow? Every policy has five directed links for each
   peer. Peers join one by one and then take turns.
 compare: {against: close-random}
 mode: game

@@ -2,7 +2,7 @@
 name: thousands
 description: >
   Which policy gives 3,000 peers the shortest paths? Compares bounded best response, in which a peer probes only a few others, with
-  three rivals. Every policy has six directed links for each peer.
+  three baselines. Every policy has six directed links for each peer.
 mode: game
 peers: 3000
 k: 6

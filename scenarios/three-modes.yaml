@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: three-modes
 description: >
-  Do a game, a simulation and real nodes agree? Twelve peers choose their links with three policies at each level of realism.
+  Do the modes game, protocol and live agree? Twelve peers choose their links with three policies at each level of realism.
   The real nodes run on this machine, ten times as fast as usual, with the delays of the simulated network between them.
 mode: [game, protocol, live]
 peers: 12

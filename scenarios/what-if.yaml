@@ -2,7 +2,7 @@
 name: what-if
 description: >
   Should a real overlay keep what it runs, or deploy another policy? 'egoist sim what-if' measures the overlay, and runs this
-  scenario on its round-trip times. The row 'today' has the present links, and its rivals get as many. To try more links, add
+  scenario on its round-trip times. The row 'today' has the present links, and the other policies get as many. To try more links, add
   --set k=6,8. Without network.latency.file, the scenario uses 21 AWS regions, a data set that is downloaded on first use.
 mode: game
 peers: all

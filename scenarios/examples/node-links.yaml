@@ -3,8 +3,8 @@ name: node-links
 description: >
   Should nodes use their links one way or both ways? Compares the two settings of a node when one, two, a fifth or all
   of the members have an open port.
-# For another size, change peers and the ranges of hidden peers. For three members, simulate seven and keep four away with a trace.
-# To crash an open member after 450 s, add this line:
+# For another size, change peers and the ranges of peers behind NAT. For three members, simulate seven and keep four away with a trace.
+# To crash a reachable member after 450 s, add this line:
 # churn: {model: trace, file: first-crashes.csv, assign: by-name, crashes: 1}
 mode: protocol
 protocol: {defaults: node}

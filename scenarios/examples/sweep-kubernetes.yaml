@@ -9,7 +9,7 @@ spec:
   completions: 16
   parallelism: 8
   completionMode: Indexed
-  backoffLimit: 32 # a part that was killed goes on from its finished cells
+  backoffLimit: 32 # a part that was killed goes on from its finished simulations
   template:
     spec:
       restartPolicy: Never

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: papers-updates
-description: How many updates of a game arrive in time? After Figure 6 of the CoNEXT 2008 paper.
+description: How many updates of a multiplayer game arrive in time? After Figure 6 of the CoNEXT 2008 paper.
 mode: game
 peers: 25
 k: 2

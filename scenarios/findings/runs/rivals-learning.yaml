@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: rivals-learning
-description: How much do the rivals that learn from deliveries gain from more messages, or without churn?
+description: How much do the policies that learn from deliveries gain from more messages, or without churn?
 compare: {by: messages-p90-ms, against: gossipsub}
 mode: protocol
 protocol: {view: partial}

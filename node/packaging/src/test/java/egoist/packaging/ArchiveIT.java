@@ -100,7 +100,7 @@ class ArchiveIT {
             {mode: live, peers: 2, k: 1, seeds: 1, policies: [k-random], warmup: 0s, sample: 1s, duration: 1s}
             """);
         String output = said(folder, home.resolve("egoist").toString(), "sim", "run", "two.yaml", "--details");
-        assertTrue(output.contains("in the live cell") && !output.contains("SLF4J"), output);
+        assertTrue(output.contains("in the live simulation") && !output.contains("SLF4J"), output);
     }
 
     @Test

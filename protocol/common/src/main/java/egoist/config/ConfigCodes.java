@@ -136,9 +136,9 @@ public final class ConfigCodes {
 
     public static final Code NOT_STARTED = new Code("E023", "a program that is not allowed to run", """
         A scenario can name your own files as policies, metrics or models. These programs run with all your
-        permissions, so Egoist starts them only after you have allowed their folder. The permission is stored:
+        permissions, so Egoist starts them only if you trust their folder. This command marks a folder as trusted:
             egoist sim allow FOLDER
-        The scenario that names the program must be in an allowed folder too. '--allow-programs' allows them for one
+        The scenario that names the program must be in a trusted folder too. '--allow-programs' allows them for one
         command of the simulator. A node starts a script by the same rule, with the list of the account that runs it;
         a script named by --policy or $EGOIST_POLICY needs no permission.\
         """);

@@ -177,7 +177,7 @@ public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
         if (decisions.getAndIncrement() % ASKED_TWICE == 0) {
             Decision again = checked(problem);
             if (!again.links().equals(answer.links())) {
-                throw new InvalidProgramException(file + " gave two answers to one problem, "
+                throw new InvalidProgramException(file + " made two different decisions for one problem, "
                         + Arrays.toString(answer.links().toArray()) + " and "
                         + Arrays.toString(again.links().toArray()) + " ("
                         + where(problem) + "): a policy must depend only on the problem and its memory");

@@ -242,7 +242,7 @@ public record WiringProblem(
         Outbox outbox = observations().outbox();
         if (outbox == null) {
             throw new IllegalStateException(
-                    "only decide and receive of a TalkingPolicy can send letters, and only they and choose can record");
+                    "only decide and receive of a TalkingPolicy can send letters, and only they and choose can record a number");
         }
         return outbox;
     }

@@ -95,7 +95,7 @@ final class AssertionParser {
             return findings -> value;
         }
         int start = at;
-        String word = take(FIGURE, "a number, a '(' or figure.policy");
+        String word = take(FIGURE, "a number, a '(' or result.policy");
         String name = Stream.concat(ResultColumn.ALL.stream(), GroupColumns.ALL.stream())
                 .filter(column -> column.isCalled(word))
                 .map(ResultColumn::name)
@@ -110,8 +110,8 @@ final class AssertionParser {
         } else if (!Assertion.FIGURES.contains(name)
                 && GroupColumns.called(name).isEmpty()) {
             at = start;
-            throw syntaxError("one of the figures " + String.join(", ", Assertion.FIGURES)
-                    + ", live-ratio(FIGURE) or measure(NAME)");
+            throw syntaxError("one of the results " + String.join(", ", Assertion.FIGURES)
+                    + ", live-ratio(RESULT) or measure(NAME)");
         }
         String policy = "";
         if (!text.startsWith("[", at)) {

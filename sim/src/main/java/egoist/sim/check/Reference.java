@@ -50,7 +50,7 @@ record Reference(String figure, String label, String group, Map<String, String> 
                             || figure.startsWith(Assertion.MEASURE)
                             || figure.startsWith(Assertion.LIVE_RATIO)
                     ? ""
-                    : "only a group has the figure " + figure + "; write " + figure + "." + label + ".GROUP";
+                    : "only a group has the result " + figure + "; write " + figure + "." + label + ".GROUP";
         }
         if (!groups.contains(named)) {
             return "there is no group '" + named + "'; the run has "
@@ -58,6 +58,6 @@ record Reference(String figure, String label, String group, Map<String, String> 
         }
         return GroupColumns.called(figure).isPresent()
                 ? ""
-                : "a group has no figure " + figure + "; there are " + GroupColumns.names();
+                : "a group has no result " + figure + "; there are " + GroupColumns.names();
     }
 }

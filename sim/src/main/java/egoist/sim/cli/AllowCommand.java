@@ -21,21 +21,21 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "allow",
         description =
-                "Allows scenarios and nodes to start your own policies and models from a folder, including later edits of"
+                "Trusts a folder: scenarios and nodes may then start your own policies and models from it, including later edits of"
                         + " them. These programs run with all your permissions.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist sim allow .", "  egoist sim allow --list", "  egoist sim allow --not ~/downloads/study"},
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:done", "1:a bug in Egoist", "2:there is no such folder, or it was not allowed"})
+        exitCodeList = {"0:done", "1:a bug in Egoist", "2:there is no such folder, or it was not trusted"})
 final class AllowCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", arity = "0..*", description = "folders to allow, including their subfolders")
+    @Parameters(paramLabel = "DIR", arity = "0..*", description = "folders to trust, including their subfolders")
     private List<Path> folders = List.of();
 
-    @Option(names = "--list", description = "print the allowed folders")
+    @Option(names = "--list", description = "print the trusted folders")
     private boolean list;
 
-    @Option(names = "--not", paramLabel = "DIR", description = "remove a folder from the allowed folders")
+    @Option(names = "--not", paramLabel = "DIR", description = "remove a folder from the trusted folders")
     private List<Path> not = List.of();
 
     @Spec
@@ -44,7 +44,7 @@ final class AllowCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (folders.isEmpty() && not.isEmpty() && !list) {
-            throw new UserError("give a folder: 'egoist sim allow .' allows the current one; --list prints the allowed"
+            throw new UserError("give a folder: 'egoist sim allow .' trusts the current one; --list prints the trusted"
                     + " folders");
         }
         AllowedFolders allowed = AllowedFolders.ofUser();
@@ -54,19 +54,19 @@ final class AllowCommand implements Callable<Integer> {
                 if (!Files.isDirectory(folder)) {
                     throw new UserError("there is no folder " + folder);
                 }
-                out.println("allowed: " + allowed.allow(folder));
+                out.println("trusted: " + allowed.allow(folder));
             }
             for (Path folder : not) {
                 if (!allowed.forbid(folder)) {
-                    throw new UserError(folder + " is not among the allowed folders; see 'egoist sim allow --list'");
+                    throw new UserError(folder + " is not among the trusted folders; see 'egoist sim allow --list'");
                 }
-                out.println("no longer allowed: " + folder);
+                out.println("no longer trusted: " + folder);
             }
             if (list) {
                 allowed.list().forEach(out::println);
             }
         } catch (IOException | UncheckedIOException e) {
-            throw new UserError("cannot save the allowed folders: " + RunFolder.reason(e), e);
+            throw new UserError("cannot save the trusted folders: " + RunFolder.reason(e), e);
         }
         out.flush();
         return ExitCodes.OK;

@@ -23,8 +23,9 @@ final class CellArguments {
             names = "--only",
             paramLabel = "CONDITION",
             defaultValue = "",
-            description = "run only the cells that match, like policy=best-response,k=5 or 'loss < 0.1 and k = 2..4';"
-                    + " names are policy, k, n, metric, seed and the axes of the sweep")
+            description =
+                    "run only the simulations that match, like policy=best-response,k=5 or 'loss < 0.1 and k = 2..4';"
+                            + " names are policy, k, n, metric, seed and the axes of the sweep")
     private String only = "";
 
     @Option(
@@ -69,7 +70,7 @@ final class CellArguments {
 
     RunSpec spec(ScenarioArguments arguments, Sweep sweep) {
         if (shard != null && untilCi != null) {
-            throw new UserError("--until-ci cannot be combined with --shard: it needs the results of all cells");
+            throw new UserError("--until-ci cannot be combined with --shard: it needs the results of all simulations");
         }
         if (maxSeeds < 1 || maxSeeds > MAX_SEEDS) {
             throw new UserError("--max-seeds must be from 1 to " + MAX_SEEDS + ", not " + maxSeeds);

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "check",
         description =
-                "Tests your own policy or forwarding rule on random problems: checks that its answers are legal and independent of"
+                "Tests your own policy or forwarding rule on random problems: checks that its decisions are legal and independent of"
                         + " earlier ones, and measures its speed.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -67,8 +67,8 @@ final class CheckCommand implements Callable<Integer> {
             ScriptProgram.warnings(Stream.of(program.facts())).forEach(line -> Terminal.say(out, "warning: " + line));
             if (rule) {
                 double rate = RuleTrial.run((ForwardingRule) program.entry().create(Map.of()));
-                out.println(
-                        RuleTrial.PROBLEMS + " random problems: its answers are legal, and the same in another order");
+                out.println(RuleTrial.PROBLEMS
+                        + " random problems: its decisions are legal, and the same in another order");
                 out.printf(
                         Locale.ROOT,
                         "%,.0f decisions per second on one core; a message takes one at each peer%n",
@@ -79,19 +79,19 @@ final class CheckCommand implements Callable<Integer> {
                     new PolicyTrial(() -> (WiringPolicy) program.entry().create(Map.of()));
             trial.decide();
             out.println(PolicyTrial.PROBLEMS
-                    + " random problems: its answers are legal, and the same in another order after a"
+                    + " random problems: its decisions are legal, and the same in another order after a"
                     + " restart");
             trial.converse()
                     .ifPresent(letters -> out.println(
                             letters == 0
                                     ? "it sent no letter to peers with the same policy, so receive was not tested"
-                                    : letters + " letters between peers with different ids: its answers are legal,"
+                                    : letters + " letters between peers with different ids: its decisions are legal,"
                                             + " and no value holds an id; the times below leave letters out"));
             for (int peers : SIZES) {
                 double rate = trial.rate(peers);
                 out.printf(
                         Locale.ROOT,
-                        "%,5d peers: %,.0f decisions per second on one core; a game of %d epochs takes %,.1f s%n",
+                        "%,5d peers: %,.0f decisions per second on one core; %d epochs of mode game take %,.1f s%n",
                         peers,
                         rate,
                         MAX_EPOCHS,

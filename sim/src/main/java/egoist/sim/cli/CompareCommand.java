@@ -46,7 +46,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "compare",
         description =
                 "Compares run B with run A, or the policies or the values of another axis of one run. What the options leave open"
-                        + " comes from the question of the run's scenario. Uses t-tests paired by seed with Holm's correction.",
+                        + " comes from the key 'compare' of the run's scenario. Uses t-tests paired by seed with Holm's correction.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -146,7 +146,7 @@ final class CompareCommand implements Callable<Integer> {
             boolean differences = asksForDifferences(first);
             return compare(first, after == null ? null : snapshot.of(after, err), differences);
         } catch (IOException e) {
-            throw new UserError("cannot collect the cells of an unfinished run: " + RunFolder.reason(e), e);
+            throw new UserError("cannot collect the simulations of an unfinished run: " + RunFolder.reason(e), e);
         } catch (InvalidResultsException e) {
             throw new UserError(String.valueOf(e.getMessage()), e);
         }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "debug",
         description =
-                "Stops in one decision of your Python policy, in pdb or the debugger that PYTHONBREAKPOINT names. It runs the first cell"
+                "Stops in one decision of your Python policy, in pdb or the debugger that PYTHONBREAKPOINT names. It runs the first simulation"
                         + " with a script up to that decision, and writes no results. For a program in another language, it prints the lines"
                         + " that pose the decision.",
         mixinStandardHelpOptions = true,
@@ -59,7 +59,7 @@ final class DebugCommand implements Callable<Integer> {
             description = "instead of a decision, which of the letters that the peer receives, from 1")
     private @Nullable Integer letter;
 
-    @Option(names = "--only", paramLabel = "CONDITION", description = "selects the cell, as for 'run'")
+    @Option(names = "--only", paramLabel = "CONDITION", description = "selects the simulation, as for 'run'")
     private String only = "";
 
     @Spec
@@ -93,7 +93,7 @@ final class DebugCommand implements Callable<Integer> {
                         .findFirst()
                         .orElseThrow(
                                 () -> new UserError(
-                                        "no cell in mode game or protocol has a script as its policy; for Java, attach a debugger through JDK_JAVA_OPTIONS"));
+                                        "no simulation in mode game or protocol has a script as its policy; for Java, attach a debugger through JDK_JAVA_OPTIONS"));
         if (peer != null && (peer < 0 || peer >= cell.peers())) {
             throw new UserError("--peer must be from 0 to " + (cell.peers() - 1) + ", not " + peer);
         }

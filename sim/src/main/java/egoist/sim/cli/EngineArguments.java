@@ -12,7 +12,7 @@ final class EngineArguments {
             names = "-j",
             paramLabel = "N",
             description =
-                    "number of threads, and of live cells at once; default one thread per processor, and as many live cells as fit")
+                    "number of threads, and of live simulations at once; default one thread per processor, and as many live simulations as fit")
     private @Nullable Integer threads;
 
     /** Returns whether the user set the number of threads with the option {@code -j}. */

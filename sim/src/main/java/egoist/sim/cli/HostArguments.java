@@ -38,7 +38,7 @@ final class HostArguments {
             names = "--hosts",
             paramLabel = "FILE",
             description =
-                    "spread the peers of live cells with partial views over the machines in this file, one on each line;"
+                    "spread the peers of live simulations with partial views over the machines in this file, one on each line;"
                             + " start the same command on each, and the first writes the results")
     private @Nullable Path file;
 

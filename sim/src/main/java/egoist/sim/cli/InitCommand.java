@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         name = "init",
         description =
                 "Writes a short scenario to start from, a scenario with all settings, or a copy of a shipped scenario."
-                        + " If FILE ends in .py or .java, writes a policy template instead and allows its folder.",
+                        + " If FILE ends in .py or .java, writes a policy template instead and marks its folder as trusted.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "measure",
         description =
-                "Runs your own measures on the history of a recording, and puts their results into its files and report, in place"
+                "Runs your own measures on the joins, departures and changes of links in a recording, and puts their results into its files and report, in place"
                         + " of those of earlier measures. For a simulation, list them under 'measures' in the scenario instead.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",

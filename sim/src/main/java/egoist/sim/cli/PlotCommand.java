@@ -32,8 +32,8 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim plot}: writes the figures of a run as image files. */
 @Command(
         name = "plot",
-        description = "Writes the figures of a run as image files, one of each kind, and its answer as a LaTeX table."
-                + " With --all, --at, --map, --panels or --epoch, writes every figure: those of each point"
+        description = "Writes the charts of a run as image files, one of each kind, and its ranking as a LaTeX table."
+                + " With --all, --at, --map, --panels or --epoch, writes every chart: those of each point"
                 + " of a sweep, heat maps over two varied settings, and the links of each policy.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -76,7 +76,7 @@ final class PlotCommand implements Callable<Integer> {
                     + " paper: ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}")
     private Size size = Size.SCREEN;
 
-    @Option(names = "--all", description = "write every figure, and a page that shows them")
+    @Option(names = "--all", description = "write every chart, and a page that shows them")
     private boolean all;
 
     @Option(

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 final class ProgramArguments {
     @Option(
             names = "--allow-programs",
-            description = "start the policies and models that the scenario names even if their folder is not allowed;"
+            description = "start the policies and models that the scenario names even if their folder is not trusted;"
                     + " see 'egoist sim allow'")
     private boolean all;
 

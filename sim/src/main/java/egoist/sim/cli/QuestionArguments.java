@@ -38,7 +38,7 @@ final class QuestionArguments {
             names = {"--by", "--measure"},
             paramLabel = "NAME",
             description =
-                    "the figure or measure that decides, as in a scenario's 'compare.by', like path-cost or stretch:p95")
+                    "the result or measure that decides, as in a scenario's 'compare.by', like path-cost or stretch:p95")
     @Nullable
     String measure;
 
@@ -47,7 +47,7 @@ final class QuestionArguments {
             paramLabel = "FIGURE",
             completionCandidates = Figures.class,
             converter = Figures.class,
-            description = "compare by a figure: ${COMPLETION-CANDIDATES}")
+            description = "compare by a main result: ${COMPLETION-CANDIDATES}")
     @Nullable
     ResultColumn figure;
 
@@ -199,7 +199,7 @@ final class QuestionArguments {
             return all.stream()
                     .filter(figure -> figure.isCalled(name))
                     .findFirst()
-                    .orElseThrow(() -> new TypeConversionException("there is no figure " + name));
+                    .orElseThrow(() -> new TypeConversionException("there is no main result " + name));
         }
     }
 }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "report",
         description =
-                "Regenerates report.html from the files of a run, without running anything. The options ask another question than the scenario did.",
+                "Regenerates report.html from the files of a run, without running anything. The options choose another comparison than the scenario's.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
         footer = "  egoist sim report results/quickstart",

@@ -60,8 +60,9 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim run}: runs a scenario, prints a summary table and writes a result folder. */
 @Command(
         name = "run",
-        description = "Runs a scenario and compares its policies on the same networks. A cell is one policy, k, n,"
-                + " metric and seed; cells that an earlier run finished in the same folder are reused.",
+        description =
+                "Runs a scenario and compares its policies on the same networks. A simulation is one policy with one k, n,"
+                        + " metric and seed; simulations that an earlier run finished in the same folder are reused.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -71,9 +72,9 @@ import picocli.CommandLine.Spec;
             "  egoist sim run planetlab --set network.latency.file=rtt.csv.gz",
             "  # See how long a study will take.",
             "  egoist sim run quickstart --dry-run",
-            "  # Run some cells, and print their table as Markdown.",
+            "  # Run some simulations, and print their table as Markdown.",
             "  egoist sim run quickstart --only policy=best-response,k=5 --format markdown",
-            "  # Divide the cells among machines, by hand or with Spark.",
+            "  # Divide the simulations among machines, by hand or with Spark.",
             "  egoist sim run quickstart --shard 3/16 --out part-3",
             "  egoist sim run quickstart --engine spark --master spark://host:7077",
             "  # Spread live peers over several hosts.",
@@ -85,7 +86,7 @@ import picocli.CommandLine.Spec;
             "1:a bug in Egoist",
             "2:the scenario or its data cannot be used, or the results cannot be written",
             "3:an assertion of the scenario failed",
-            "4:some cells or measures failed; the other results are written",
+            "4:some simulations or measures failed; the other results are written",
             "130:interrupted; finished results are written"
         })
 final class RunCommand implements Callable<Integer> {
@@ -117,13 +118,15 @@ final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--dry-run",
             description =
-                    "list the cells, the time and memory they need, and how many real nodes fit, without running or writing anything")
+                    "list the simulations, the time and memory they need, and how many real nodes fit, without running or writing anything")
     private boolean dryRun;
 
-    @Option(names = "--force", description = "run finished cells again")
+    @Option(names = "--force", description = "run finished simulations again")
     private boolean force;
 
-    @Option(names = "--fail-fast", description = "stop at the first cell that fails, instead of running the others")
+    @Option(
+            names = "--fail-fast",
+            description = "stop at the first simulation that fails, instead of running the others")
     private boolean failFast;
 
     @Option(
@@ -182,7 +185,7 @@ final class RunCommand implements Callable<Integer> {
         SparkLaunch spark = given == null ? sparks.spark(engines.given()) : null;
         List<Host> listed = hosts.hosts();
         if (spark != null && !listed.isEmpty()) {
-            throw new UserError("--hosts spreads live cells, which cannot run on Spark; remove --engine");
+            throw new UserError("--hosts spreads live simulations, which cannot run on Spark; remove --engine");
         } else if (spark != null) {
             return spark.run(spec.root().commandLine().getParseResult().originalArgs());
         }
@@ -206,7 +209,7 @@ final class RunCommand implements Callable<Integer> {
         } catch (IOException | UncheckedIOException e) {
             throw new UserError(
                     "cannot write results to " + directory + ": " + RunFolder.reason(e)
-                            + "; finished cells are kept, and the same command resumes the run",
+                            + "; finished simulations are kept, and the same command resumes the run",
                     e);
         }
     }
@@ -244,7 +247,7 @@ final class RunCommand implements Callable<Integer> {
         List<Cell> cells = asked.cells(grid, Map.of());
         if (cells.isEmpty()) {
             throw new UserError(ScenarioCodes.NOTHING_LEFT.id()
-                    + ": 'where', --only and --shard leave no cell to run; see 'egoist sim explain "
+                    + ": 'where', --only and --shard leave no simulation to run; see 'egoist sim explain "
                     + ScenarioCodes.NOTHING_LEFT.id() + "'");
         }
         return new Job(sweep, asked, grid, cells, CellKeys.of(sweep, grid), directory, own);
@@ -269,7 +272,7 @@ final class RunCommand implements Callable<Integer> {
                         peers,
                         HostInputs.of(listed, job.grid, job.cells, job.keys, job.programs.opened()),
                         messages::info));
-        String failure = "not all cells have finished; its output has the reason";
+        String failure = "not all simulations have finished; its output has the reason";
         try {
             new LivePlan(job.grid, job.cells, 1, listed.size()).check();
             int outcome = ExitCodes.OK;
@@ -342,7 +345,7 @@ final class RunCommand implements Callable<Integer> {
             int columns = Terminal.columns(spec.commandLine().getOut());
             spec.commandLine()
                     .getOut()
-                    .print(Terminal.fitted(before.text(job.directory), columns, "cells     ".length()));
+                    .print(Terminal.fitted(before.text(job.directory), columns, "simulations  ".length()));
             before.advice(job.asked, job.grid, columns)
                     .ifPresent(spec.commandLine().getOut()::println);
             spec.commandLine().getOut().flush();
@@ -433,10 +436,11 @@ final class RunCommand implements Callable<Integer> {
         messages.failedMeasures(folder.failedMeasures());
         if (folder.failures().isEmpty()) {
             if (!all) {
-                throw new IllegalStateException("cells were neither run nor failed");
+                throw new IllegalStateException("simulations were neither run nor failed");
             }
             if (!folder.failedMeasures().isEmpty()) {
-                messages.info("the histories are kept, so the same command repeats only the measures");
+                messages.info(
+                        "the logs of events that measures read are kept, so the same command repeats only the measures");
                 return SimExitCodes.PARTIAL;
             }
             return folder.lacksAskedMeasure() ? ExitCodes.USAGE : ExitCodes.OK;

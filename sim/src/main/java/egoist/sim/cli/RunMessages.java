@@ -70,7 +70,7 @@ final class RunMessages {
     }
 
     static String cells(long count) {
-        return count + (count == 1 ? " cell" : " cells");
+        return count + (count == 1 ? " simulation" : " simulations");
     }
 
     /** Prints a line unless {@code --quiet} was given. */
@@ -132,8 +132,8 @@ final class RunMessages {
         if (known > 0) {
             info(
                     cells == 1
-                            ? "the cell is already finished in " + directory + "; --force runs it again"
-                            : known + " of " + cells + " cells are already finished in " + directory
+                            ? "the simulation is already finished in " + directory + "; --force runs it again"
+                            : known + " of " + cells + " simulations are already finished in " + directory
                                     + "; --force runs them again");
         } else if (earlier) {
             info("replacing the results of an earlier run in " + directory);
@@ -242,7 +242,7 @@ final class RunMessages {
         info(counts + " in " + Stopwatch.text(seconds) + (plain.isEmpty() ? "" : ", " + plain) + "; results in "
                 + folder.directory());
         if (failFast && failed > 0) {
-            info("stopped at the first failure (--fail-fast); finished cells are kept");
+            info("stopped at the first failure (--fail-fast); finished simulations are kept");
         }
         if (interrupted) {
             Terminal.say(
@@ -266,7 +266,8 @@ final class RunMessages {
     void failedMeasures(List<RunFolder.Failure> failures) {
         Figures.groups(failures, failure -> String.valueOf(failure.cause().getMessage()))
                 .forEach((message, cells) -> always("egoist sim: a measure failed in "
-                        + cells.get(0).cell() + (cells.size() > 1 ? " and " + (cells.size() - 1) + " more cells" : "")
+                        + cells.get(0).cell()
+                        + (cells.size() > 1 ? " and " + (cells.size() - 1) + " more simulations" : "")
                         + ": " + message + "\n"));
     }
 

@@ -67,7 +67,7 @@ import picocli.CommandLine.Spec;
             "1:a bug in Egoist",
             "2:the command line, the scenario or its data cannot be used",
             "3:a check failed",
-            "4:some cells failed; the results of the others are written",
+            "4:some simulations failed; the results of the others are written",
             "130:interrupted; finished results are written"
         })
 public final class SimCli implements Runnable {
@@ -98,12 +98,12 @@ public final class SimCli implements Runnable {
 
         Read the results:
           compare   Test the differences within a run, or between two runs.
-          report    Write report.html again, also for another question.
-          plot      Write figures and a LaTeX table.
+          report    Write report.html again, also with another comparison.
+          plot      Write charts and a LaTeX table.
           trace     Explain one peer's links, decisions and costs.
 
         Write your own policy:
-          allow     Allow the programs in a folder to run.
+          allow     Trust a folder, so that the programs in it may run.
           check     Test a policy or forwarding rule on random problems.
           debug     Stop in one decision of a policy.
 
@@ -123,7 +123,7 @@ public final class SimCli implements Runnable {
         What to run: --set --seed --only --until-ci --max-seeds --allow-programs --dry-run
         Output: --out --format --details --quiet
         Long runs: -j --force --fail-fast --checkpoint-every
-        Cells on several machines: --shard --engine --master --spark-conf
+        Simulations on several machines: --shard --engine --master --spark-conf
         Live peers on several machines: --hosts --place --key-file --wait
         """;
 

@@ -15,8 +15,9 @@ final class SparkArguments {
             names = "--engine",
             paramLabel = "ENGINE",
             defaultValue = "threads",
-            description = "where cells run, on threads of this process or on Apache Spark: ${COMPLETION-CANDIDATES};"
-                    + " default ${DEFAULT-VALUE}")
+            description =
+                    "where simulations run, on threads of this process or on Apache Spark: ${COMPLETION-CANDIDATES};"
+                            + " default ${DEFAULT-VALUE}")
     private Kind kind = Kind.THREADS;
 
     @Option(

@@ -44,8 +44,8 @@ import picocli.CommandLine.Spec;
         })
 final class TraceCommand implements Callable<Integer> {
     private static final String NOT_LOGGED =
-            "; games and partial views log them only up to 'game.exact-up-to' peers, and games only if no policy talks"
-                    + "; with 'history: true', history.csv.gz lists every change of every cell";
+            "; mode game and partial views log them only up to 'game.exact-up-to' peers, and mode game only if no policy sends messages"
+                    + "; with 'history: true', history.csv.gz lists every change of every simulation";
 
     @Parameters(paramLabel = "DIR", description = "result folder of 'egoist sim run'")
     private Path directory = Path.of("");
@@ -104,7 +104,7 @@ final class TraceCommand implements Callable<Integer> {
             out.flush();
             return ExitCodes.OK;
         } catch (IOException e) {
-            throw new UserError("cannot collect the cells of an unfinished run: " + RunFolder.reason(e), e);
+            throw new UserError("cannot collect the simulations of an unfinished run: " + RunFolder.reason(e), e);
         } catch (InvalidResultsException | RefusalException e) {
             throw new UserError(String.valueOf(e.getMessage()), e);
         }

@@ -61,8 +61,9 @@ final class ValidateCommand implements Callable<Integer> {
         List<Cell> cells = grid.cells();
 
         if (cells.isEmpty()) {
-            throw new UserError(ScenarioCodes.NOTHING_LEFT.id() + ": 'where' selects no cell; see 'egoist sim explain "
-                    + ScenarioCodes.NOTHING_LEFT.id() + "'");
+            throw new UserError(
+                    ScenarioCodes.NOTHING_LEFT.id() + ": 'where' selects no simulation; see 'egoist sim explain "
+                            + ScenarioCodes.NOTHING_LEFT.id() + "'");
         }
         DryRun estimate = estimate(read, grid, cells);
         estimate.check();

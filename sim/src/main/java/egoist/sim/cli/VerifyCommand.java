@@ -52,9 +52,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "verify",
         description =
-                "Repeats the run in a folder's manifest and compares the fingerprint of every cell and the bytes of"
+                "Repeats the run in a folder's manifest and compares the fingerprint of every simulation and the bytes of"
                         + " every CSV file. The folder may have moved: input files are found by their digests in or beside it."
-                        + " Live cells are not repeated; their nodes' journals are replayed.",
+                        + " Live simulations are not repeated; their nodes' journals are replayed.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
         footer = "  egoist sim verify results/quickstart",

@@ -206,7 +206,7 @@ public final class ExperimentRunner {
             } catch (InterruptedException e) {
                 stop();
             } catch (ExecutionException e) {
-                throw new IllegalStateException("a cell failed unexpectedly: " + e.getCause(), e.getCause());
+                throw new IllegalStateException("a simulation failed unexpectedly: " + e.getCause(), e.getCause());
             }
         }
     }

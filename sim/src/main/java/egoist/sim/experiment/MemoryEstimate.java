@@ -203,7 +203,7 @@ public record MemoryEstimate(long bytes, String biggest) {
                                 ? ""
                                 : (kept == 1 ? "one cost table of " : kept + " cost tables, each of ") + mebibytes(each)
                                         + ", and ")
-                        + (together == 1 ? "one game of " : together + " games at once, each of up to ")
+                        + (together == 1 ? "one simulation of " : together + " simulations at once, each of up to ")
                         + mebibytes(playing) + " for n=" + peers;
                 most = new MemoryEstimate(bytes, biggest);
             }

@@ -102,7 +102,7 @@ public final class FaultModels {
                 .add(
                         "hidden",
                         "some peers are behind NAT: they exchange messages with the other peers, but not with each other",
-                        parameters(peers("peers", "the hidden peers")),
+                        parameters(peers("peers", "the peers behind NAT")),
                         p -> new Hidden(Window.of(p), set(p, "peers")))
                 .add(
                         "crash",

@@ -78,7 +78,7 @@ public record GameConfig(
                     40,
                     1,
                     1_000_000,
-                    "number of epochs; a game that converges earlier keeps its final state for the remaining"
+                    "number of epochs; a simulation that converges earlier keeps its final state for the remaining"
                             + " epochs"),
             Parameter.duration(
                     "epoch",
@@ -93,7 +93,7 @@ public record GameConfig(
                     starts(),
                     "initial wiring; random: k random links; joins: peers join one by one and choose links on"
                             + " arrival; sampled: the result of two epochs of sampled-best-response; a policy name:"
-                            + " the result of that policy's game"),
+                            + " the links with which a simulation of that policy ends"),
             Parameter.integer(
                     "measure-epochs",
                     1,
@@ -129,8 +129,8 @@ public record GameConfig(
                     1,
                     1_000_000,
                     "greatest number of peers at which the paths of all peers are measured and rewirings are logged;"
-                            + " larger games, and larger overlays with partial views, are measured from sampled sources;"
-                            + " unless it is set, games of over 1,000 peers estimate the epochs before 'measure-epochs'"),
+                            + " larger overlays, in mode game or with partial views, are measured from sampled sources;"
+                            + " unless it is set, mode game with over 1,000 peers estimates the epochs before 'measure-epochs'"),
             Parameter.integer(
                     "sources",
                     SOURCES,

@@ -100,7 +100,7 @@ final class TerminalTable {
         addTerm("rewired: peers that open a link in an epoch, after the warm-up");
         if (has(ResultColumn.UNCONVERGED)) {
             table.add("at rest", TerminalTable::atRest);
-            addTerm("at rest: games in which peers stopped changing links");
+            addTerm("at rest: simulations in which peers stopped changing links");
         }
         List<ResultColumn> leftOut = List.of(ResultColumn.REWIRED, ResultColumn.LINKS, ResultColumn.UNREACHABLE);
         for (ResultColumn column : ResultTable.shown(rows)) {

@@ -105,7 +105,7 @@ public record ResultColumn(
             .build(RunSamples::bitsPerSecond);
 
     public static final ResultColumn UNCONVERGED = figure("unconverged", "converged")
-            .meaning("whether the game converged; the summary counts seeds that did not")
+            .meaning("whether the simulation converged, in mode game; the summary counts seeds that did not")
             .form(Form.FLAG)
             .overSeeds(OverSeeds.ZEROS)
             .build(RunSamples::atRest);
@@ -150,7 +150,7 @@ public record ResultColumn(
 
     /** The epoch in which a game converged; NaN if it did not. */
     public static final ResultColumn REST_EPOCH = figure("rest-epoch", "rest_epoch")
-            .meaning("the epoch from which no peer changed links, if the game converged")
+            .meaning("the epoch from which no peer changed links, if a simulation in mode game converged")
             .form(Form.WHOLE)
             .overSeeds(OverSeeds.NOTHING)
             .build(RunSamples::restEpoch);
@@ -159,7 +159,7 @@ public record ResultColumn(
      * The number of epochs after which the links repeat, in a game that cycles instead of converging; NaN otherwise.
      */
     public static final ResultColumn CYCLE_EPOCHS = figure("cycle-epochs", "cycle_epochs")
-            .meaning("the period of a game that repeats itself for ever")
+            .meaning("the period of a simulation in mode game that repeats itself for ever")
             .form(Form.WHOLE)
             .overSeeds(OverSeeds.NOTHING)
             .build(RunSamples::cycle);
@@ -182,7 +182,7 @@ public record ResultColumn(
             UNREACHABLE,
             BITS,
             figure("epochs", "epochs")
-                    .meaning("epochs of a game, or samples of another run")
+                    .meaning("epochs in mode game, or samples in another mode")
                     .form(Form.WHOLE)
                     .overSeeds(OverSeeds.NOTHING)
                     .build(run -> run.all().size()),

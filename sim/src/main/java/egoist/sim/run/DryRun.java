@@ -125,17 +125,18 @@ public record DryRun(
         String biggest = memory.biggest().isEmpty() ? "" : " (" + memory.biggest() + ")";
         return String.join(
                 System.lineSeparator(),
-                "cells     " + cells.size() + ", " + (cells.size() - left.size()) + " of them finished in " + directory,
-                "points    " + values(cell -> cell.point().toString().isEmpty() ? "one" : "" + cell.point()),
-                "policies  " + values(Cell::label),
-                "metrics   " + values(Cell::metric),
-                "peers     " + values(Cell::peers),
-                "k         " + values(Cell::degree),
-                "seeds     " + cells.stream().map(Cell::seed).distinct().count(),
-                "memory    " + (live == null ? "" : "without live cells, ") + "about "
+                "simulations  " + cells.size() + ", " + (cells.size() - left.size()) + " of them finished in "
+                        + directory,
+                "points       " + values(cell -> cell.point().toString().isEmpty() ? "one" : "" + cell.point()),
+                "policies     " + values(Cell::label),
+                "metrics      " + values(Cell::metric),
+                "peers        " + values(Cell::peers),
+                "k            " + values(Cell::degree),
+                "seeds        " + cells.stream().map(Cell::seed).distinct().count(),
+                "memory       " + (live == null ? "" : "without live simulations, ") + "about "
                         + MemoryEstimate.mebibytes(memory.bytes()) + biggest + "; " + fits + " into the heap of "
                         + MemoryEstimate.mebibytes(heapBytes),
-                "time      " + needs(),
+                "time         " + needs(),
                 "");
     }
 
@@ -143,7 +144,7 @@ public record DryRun(
     public String brief() {
         int finished = cells.size() - left.size();
         return cells.size()
-                + (cells.size() == 1 ? " cell, " : " cells, ")
+                + (cells.size() == 1 ? " simulation, " : " simulations, ")
                 + (finished == 0 ? "" : finished + " of them finished, ")
                 + needs();
     }
@@ -166,13 +167,13 @@ public record DryRun(
     }
 
     private String withLive(LivePlan plan) {
-        String simulated = time.seconds() == 0 ? "" : "simulated: " + time(time, engine.atOnce()) + "; then ";
-        return simulated + liveTime(plan) + System.lineSeparator() + "live      " + plan.fit();
+        String simulated = time.seconds() == 0 ? "" : "other modes: " + time(time, engine.atOnce()) + "; then ";
+        return simulated + liveTime(plan) + System.lineSeparator() + "live         " + plan.fit();
     }
 
     private static String liveCells(LivePlan plan) {
         int count = plan.cells().size();
-        return count == 1 ? "1 live cell" : count + " live cells, up to " + plan.atOnce() + " at once";
+        return count == 1 ? "1 live simulation" : count + " live simulations, up to " + plan.atOnce() + " at once";
     }
 
     private static String liveTime(LivePlan plan) {
@@ -186,7 +187,7 @@ public record DryRun(
         }
         // A long run announces its length together with its faster choices.
         String plan = live.seconds() > Shortcuts.LONG_SECONDS ? liveCells(live) : liveTime(live);
-        String real = "live cells take real time: " + plan + "; 'speed-up' shortens a cell";
+        String real = "live simulations take real time: " + plan + "; 'speed-up' shortens them";
         return live.overloads() ? List.of(real, "this machine may distort the result: " + live.fit()) : List.of(real);
     }
 
@@ -197,7 +198,7 @@ public record DryRun(
                 + (atOnce == 1 ? " core" : " cores");
         return time.known() > 0
                 ? about + ", estimated from " + time.known()
-                        + (time.known() == 1 ? " finished cell" : " finished cells")
+                        + (time.known() == 1 ? " finished simulation" : " finished simulations")
                 : about + " from a rough model, which may be wrong by a factor of five or more";
     }
 

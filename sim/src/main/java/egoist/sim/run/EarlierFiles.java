@@ -102,10 +102,11 @@ record EarlierFiles(Path directory, String plotted, List<KeptProgram> programs) 
         List<String> begun = names(cells, "*.checkpoint");
         return finished + begun.size() == 0
                 ? ""
-                : RecordedRun.otherBuild(manifest) + " keeps its work in " + cells + " (finished cells: " + finished
+                : RecordedRun.otherBuild(manifest) + " keeps its work in " + cells + " (finished simulations: "
+                        + finished
                         + ", checkpoints: "
                         + begun.size() + some(begun)
-                        + "); this build runs every cell again and keeps those files, so that the other can"
+                        + "); this build runs every simulation again and keeps those files, so that the other can"
                         + " still resume";
     }
 

@@ -33,7 +33,7 @@ public final class Interruption {
     }
 
     public static Interruption stops(Engine engine) {
-        return stops(engine::stop, "finished cells are kept, so the run can be resumed");
+        return stops(engine::stop, "finished simulations are kept, so the run can be resumed");
     }
 
     /**
@@ -66,7 +66,7 @@ public final class Interruption {
             Runtime.getRuntime().halt(ExitCodes.INTERRUPTED);
         }
         clearProgress.run();
-        String work = savesCells.getAsBoolean() ? "saving the running cells" : "writing the finished results";
+        String work = savesCells.getAsBoolean() ? "saving the running simulations" : "writing the finished results";
         System.err.println("egoist sim: " + work + "; press Ctrl-C again to abort");
         stop.run();
     }
@@ -78,12 +78,12 @@ public final class Interruption {
         }
         clearProgress.run();
         if (!happened.getAndSet(true) && savesCells.getAsBoolean()) {
-            System.err.println("egoist sim: saving the running cells");
+            System.err.println("egoist sim: saving the running simulations");
         }
         stop.run();
         try {
             if (!written.await(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                System.err.println("egoist sim: gave up waiting for a cell; its results are missing");
+                System.err.println("egoist sim: gave up waiting for a simulation; its results are missing");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -462,7 +462,7 @@ public final class Manifest {
         JsonNode manifest = new ResultFolder(directory).manifest();
         String text = manifest.path("scenario").asString("");
         if (text.isEmpty()) {
-            throw new UserError(directory + " has no " + FILE + ", the record of the run");
+            throw new UserError(directory + " has no " + FILE + ", which describes the run");
         }
         List<String> overrides = new ArrayList<>();
         manifest.path("set").forEach(override -> overrides.add(override.asString("")));

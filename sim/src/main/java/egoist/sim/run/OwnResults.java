@@ -80,7 +80,7 @@ final class OwnResults {
     void describeIn(Manifest manifest) {
         manifest.measures(outcomes());
         failures.stream()
-                .map(failure -> "a measure has no value in some cells: "
+                .map(failure -> "a measure has no value in some simulations: "
                         + String.valueOf(failure.cause().getMessage())
                                 .lines()
                                 .findFirst()

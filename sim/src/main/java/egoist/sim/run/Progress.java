@@ -209,7 +209,7 @@ public final class Progress implements AutoCloseable {
     }
 
     private String cells() {
-        return total + (total == 1 ? " cell" : " cells");
+        return total + (total == 1 ? " simulation" : " simulations");
     }
 
     private String details(double left) {

@@ -86,7 +86,7 @@ final class RecordingFolder {
         ResultFolder before = new ResultFolder(directory);
         if (!HistoryWriter.isIntact(history(directory))) {
             throw new UserError(
-                    history(directory) + " is missing or damaged; recordings have a history since version 0.8");
+                    history(directory) + " is missing or damaged; recordings have that file since version 0.8");
         }
         RunSpec spec = withMeasures(Manifest.spec(directory), files);
         // The user has named these programs. The scenario may come from anybody, so those that it names are not

@@ -413,7 +413,7 @@ public final class RunFolder implements AutoCloseable {
     private void write(Cell cell, Set<World> placed) throws IOException {
         String key = keys.key(cell);
         CellRecord stored = store.read(key, cell)
-                .orElseThrow(() -> new IOException("a finished cell is missing from " + directory));
+                .orElseThrow(() -> new IOException("a finished simulation is missing from " + directory));
         writeRows(cell, stored, placed);
         if (RawFiles.hasDeliveries(grid.scenario(cell))) {
             raw.append(cell, store.deliveries(key), DeliveryRows.FILES);

@@ -89,7 +89,7 @@ public record RunSpec(
             throw new UserError("--only: " + e.getMessage(), e);
         }
         if (chosen.isEmpty() && !cells.isEmpty()) {
-            throw new UserError("--only: no cell has " + only + "; there are " + values(condition, cells));
+            throw new UserError("--only: no simulation has " + only + "; there are " + values(condition, cells));
         }
         return Grid.renumbered(chosen);
     }

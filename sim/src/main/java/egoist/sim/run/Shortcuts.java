@@ -189,7 +189,7 @@ final class Shortcuts {
                             key,
                             "{policy: sampled-best-response, sample: 100, epsilon: 0}",
                             "it needs " + MANY_EPOCHS
-                                    + " epochs to come close to the exact cost, and can end lower (by 2 % in a game of 3,000 peers)"),
+                                    + " epochs to come close to the exact cost, and can end lower (by 2 % with 3,000 peers in mode game)"),
                     grid.scenario(exact).simulated()
                             ? new Shortcut(List.of(key + "=" + bounded, "protocol.view=partial"), loss)
                             : new Shortcut(key, bounded, loss));

@@ -151,7 +151,9 @@ public final class SweepRun {
             Terminal.say(
                     err,
                     "note: the node's code has changed, so "
-                            + (outdated.size() == 1 ? "1 live cell runs" : outdated.size() + " live cells run")
+                            + (outdated.size() == 1
+                                    ? "1 live simulation runs"
+                                    : outdated.size() + " live simulations run")
                             + " again");
             err.flush();
         }
@@ -160,8 +162,9 @@ public final class SweepRun {
                         twins[cell.index()] == cell.index() && !folder.store().has(keys.key(cell)))
                 .toList();
         if (!engine.isLocal() && toRun.stream().map(grid::scenario).anyMatch(RawFiles::hasDeliveries)) {
-            throw new UserError("'messages.deliveries' writes to the disk of the machine that runs a cell, so it cannot"
-                    + " run on Spark; use --shard and 'egoist sim merge', or turn it off");
+            throw new UserError(
+                    "'messages.deliveries' writes to the disk of the machine that runs a simulation, so it cannot"
+                            + " run on Spark; use --shard and 'egoist sim merge', or turn it off");
         }
         LivePlan live = new LivePlan(grid, toRun, engine.liveAtOnce(), engine.liveHosts());
         if (!live.cells().isEmpty()) {

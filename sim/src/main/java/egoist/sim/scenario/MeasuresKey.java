@@ -38,7 +38,7 @@ record MeasuresKey(List<Selection> measures) implements Application {
                         new Shape.Several(measure, NAME),
                         null,
                         false,
-                        "your own measures of the overlay's history, in Python or Java; results go to measures.csv"),
+                        "your own measures of the overlay's joins, departures and changes of links, in Python or Java; results go to measures.csv"),
                 Key.of(Parameter.flag(
                         HISTORY,
                         false,

@@ -47,7 +47,7 @@ final class ModeSupport {
 
     private static final String GROUP = "groups\\.[^.]+\\.";
     private static final String NO_LINK_STATE = "peers announce no link state";
-    private static final String NO_MESSAGES = "a game has no messages or clocks";
+    private static final String NO_MESSAGES = "mode game has no messages or clocks";
     private static final String FIXED = "the benchmark fixes this setting";
 
     private static final String NO_RATES = "datagrams are sent at once, at the machine's own rate";

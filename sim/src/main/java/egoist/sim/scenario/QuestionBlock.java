@@ -57,7 +57,7 @@ final class QuestionBlock {
         return Key.block(
                 Question.KEY,
                 Shape.Block.of(Question.PARAMETERS),
-                "the question of the study: what is compared, and by what; the output and the report begin with the answer");
+                "what the study compares, and by which result; the output and the report begin with that ranking");
     }
 
     /**
@@ -183,7 +183,7 @@ final class QuestionBlock {
     /** Returns what a scenario lacks if it is asked about messages but measures none, and otherwise nothing. */
     private static String adviceOnMessages(Question asked, Set<String> offered) {
         return asked.by().contains("messages-") && offered.stream().noneMatch(name -> name.contains("messages-"))
-                ? "; messages are measured only with 'messages.rate', and in a game only with 'messages.repair: false'"
+                ? "; messages are measured only with 'messages.rate', and in mode game only with 'messages.repair: false'"
                 : "";
     }
 
@@ -209,7 +209,7 @@ final class QuestionBlock {
             throw new Question.InvalidException(
                     "by",
                     Question.unknown(
-                                    "figure or measure",
+                                    "result or measure",
                                     asked.by(),
                                     offered.stream().map(named).distinct().toList())
                             + adviceOnMessages(asked, offered));

@@ -62,11 +62,11 @@ public final class ScenarioCodes {
         """);
 
     static final Code NO_ASSERTION = new Code("E107", "invalid line in 'assert'", """
-        Each line compares two sums or products of numbers and summary figures, which are means over the seeds:
+        Each line compares two sums or products of numbers and results of the summary, which are means over the seeds:
             assert: |
               cost.best-response < 0.8 * cost.k-random
               ratio.k-closest > 1.2 where k = 3 and metric = delay
-        The figures are cost, ratio, rewired, links, efficiency, unreachable and bits. A policy's label follows the
+        The results are cost, ratio, rewired, links, efficiency, unreachable and bits. A policy's label follows the
         dot, in double quotes if it contains anything but letters, digits and dashes. A line must be true for every
         metric, n and k that 'where' selects; otherwise the run exits with code 3.
         'where mode = live' selects a mode, and live-ratio(cost).best-response is live divided by simulated.
@@ -76,20 +76,20 @@ public final class ScenarioCodes {
         A value of an axis follows in brackets. Without a policy, the line must be true under every policy:
 
             cost[k=8] < 0.9 * cost[k=4]
-        A group of peers follows the policy, or replaces it if the line must be true under every policy. Its figures
+        A group of peers follows the policy, or replaces it if the line must be true under every policy. Its results
         are those of groups.csv. Settings in which a named group has no peers are skipped:
             path-cost.k-random.adopters < 0.8 * path-cost.k-random.others
             propagation-p90-ms.adopters < propagation-p90-ms.others\
         """);
 
-    static final Code NO_QUESTION = new Code("E114", "a question that the run cannot answer", """
-        'compare' names a figure or measure that the run produces, one of the run's axes, and a value of that axis:
+    static final Code NO_QUESTION = new Code("E114", "a comparison that the run cannot make", """
+        'compare' names a result or measure that the run produces, one of the run's axes, and a value of that axis:
 
             compare: {by: messages-p90-ms, among: messages.forwarding, against: gossip}
 
         A measure is written NAME or NAME:AT, as in measures.csv. The label of its application precedes it, as in
         large/propagation-p90-ms, unless the labels are compared with 'among: application'. With 'group' or
-        'among: group', 'by' is a figure of groups.csv. The manual's page on measures says what each one needs.\
+        'among: group', 'by' is a result in groups.csv. The manual's page on measures says what each one needs.\
         """);
 
     static final Code IDLE_FAULT = new Code("E108", "a fault that can never happen", """
@@ -122,29 +122,29 @@ public final class ScenarioCodes {
         """);
 
     public static final Code TOO_LITTLE_MEMORY = new Code("E126", "more memory needed than the heap has", """
-        Before a run starts, Egoist estimates its peak memory, with one cell running on each thread. A simulation
-        (mode protocol) of n peers with k links needs about 17.6 n^2 + n (6000 + 880 k) bytes; links beyond 20 per
-        peer need 233 bytes each. A game needs about a megabyte, plus n (200 + 18 k) bytes, plus 8 n per epoch. Up to
-        4,096 peers, mode game also keeps a table of 4 n^2 bytes per seed and metric. A game above
-        'game.exact-up-to' needs about n (300 + 50 k) bytes, and at most 1000 n more for its policy. Data files add to
-        this. The heap is 60 % of the machine's memory unless you set it. A run that cannot fit is rejected.
-        Increase the heap,
+        Before a run starts, Egoist estimates its peak memory, with one simulation running on each thread. In mode
+        protocol, a simulation of n peers with k links needs about 17.6 n^2 + n (6000 + 880 k) bytes; links beyond 20 per
+        peer need 233 bytes each. Mode game needs about a megabyte, plus n (200 + 18 k) bytes, plus 8 n per epoch. Up to
+        4,096 peers, mode game also keeps a table of 4 n^2 bytes per seed and metric. Above
+        'game.exact-up-to' peers, mode game needs about n (300 + 50 k) bytes, and at most 1000 n more for its policy.
+        Data files add to this. The heap is 60 % of the machine's memory unless you set it. A run that cannot fit is
+        rejected. Increase the heap,
             JDK_JAVA_OPTIONS=-Xmx8g egoist sim run FILE
-        or run fewer cells at once (-j 1), fewer peers, or only some seeds (--only 'seed < 5'). --dry-run prints the
+        or run fewer simulations at once (-j 1), fewer peers, or only some seeds (--only 'seed < 5'). --dry-run prints the
         estimate.\
         """);
 
     static final Code NOT_LIVE = new Code("E128", "a setting that cannot work in mode live", """
         With full views, mode live runs real nodes. They cannot follow a policy that needs knowledge which no node has, they
         cannot measure an emulated bandwidth, and their connections neither reorder nor repeat messages. With partial views,
-        each peer has a UDP socket. It cannot be hidden or have a limited rate, it drops repeated datagrams, and a published
+        each peer has a UDP socket. It cannot be behind a NAT or have a limited rate, it drops repeated datagrams, and a published
         message must fit into one datagram. The error gives the reason. Remove the setting, or remove live from 'mode'.
         'egoist sim list policies' marks the policies that cannot run live.\
         """);
 
     /** The code for a live cell whose nodes need more threads, descriptors or memory than the process may have. */
     public static final Code TOO_MANY_NODES = new Code("E129", "more real nodes than this machine can hold", """
-        All nodes of a live cell run in one process. A node needs about 12 threads, and two more and a file descriptor for each
+        All nodes of a live simulation run in one process. A node needs about 12 threads, and two more and a file descriptor for each
         connection. A peer with a partial view needs one descriptor and one thread, or two threads with your own policy.
         --dry-run says how many nodes fit. 'ulimit -u' and systemd's TasksMax limit the threads, 'ulimit -Hn' the
         descriptors, and JDK_JAVA_OPTIONS=-Xmx4g sets the heap.\
@@ -203,7 +203,7 @@ public final class ScenarioCodes {
     static final Code NO_SUCH_AXIS = new Code("E110", "a key that cannot be swept", """
         peers, k and metric accept several values directly: 'k: 2..8'. Set the number of seeds with 'seeds', and list
         policies under 'policies'. name, description, compare, assert, sweep and where do not affect the simulation. The name
-        of an axis must differ from the columns that identify a cell: policy, k, n, metric and seed. Rename such an
+        of an axis must differ from the columns that identify a simulation: policy, k, n, metric and seed. Rename such an
         axis:
             sweep:
               share: {key: policies[1].fraction, values: [0.1, 0.2]}\
@@ -228,7 +228,7 @@ public final class ScenarioCodes {
      */
     public static final Code NOTHING_LEFT = new Code("E113", "no combination is left", """
         No combination of axes, n, k, metric and policy satisfies both 'where' and --only, or --shard selects an empty
-        part of a sweep that has fewer cells than parts.\
+        part of a sweep that has fewer simulations than parts.\
         """);
 
     /** The general code for an unusable file, with the formats of measured networks added to its explanation. */

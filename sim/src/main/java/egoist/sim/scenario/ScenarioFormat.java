@@ -177,13 +177,16 @@ public final class ScenarioFormat {
                         "misbehaviour",
                         Shape.Block.of(Misbehaviour.parameters()),
                         "peers that lie about their links or refuse to forward, and how others audit them"),
-                Key.block("game", Shape.Block.of(GameConfig.parameters()), "rules of the game, in mode game"),
+                Key.block(
+                        "game",
+                        Shape.Block.of(GameConfig.parameters()),
+                        "settings of mode game, in which peers choose their links in turn and send no messages"),
                 Key.block(
                         "protocol",
                         ProtocolBlock.shape(),
                         "timers and options of every peer, in modes protocol and live; a node's configuration takes the"
                                 + " same block"),
-                duration("duration", "1h", "1s", "length of a run; in a game, of its messages"),
+                duration("duration", "1h", "1s", "length of a run; in mode game, of its messages"),
                 duration("warmup", "10m", "0s", "initial part of the duration that is not measured"),
                 duration(
                         "sample",

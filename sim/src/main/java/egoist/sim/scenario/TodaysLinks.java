@@ -104,7 +104,8 @@ final class TodaysLinks {
         return scenario.degrees().contains(degree)
                 ? List.of()
                 : List.of("the row '" + KEY
-                        + "' has the same links whatever k is; its rivals have as many only with k = " + degree);
+                        + "' has the same links whatever k is; the other policies have as many only with k = "
+                        + degree);
     }
 
     /**

@@ -84,7 +84,7 @@ final class UnusedRules {
                 .forEach(rules::add);
         unless(
                 scenario.game().large(Collections.max(scenario.peers())),
-                (scenario.partialViews() ? "an overlay" : "a game") + " of at most 'game.exact-up-to' peers",
+                (scenario.partialViews() ? "an overlay of" : "mode game with") + " at most 'game.exact-up-to' peers",
                 "game.sources",
                 "it is measured from all peers");
     }
@@ -104,8 +104,12 @@ final class UnusedRules {
                 || hasApplication("updates")
                 || hasApplication("propagation");
         boolean measured = !scenario.network().latency().data().isEmpty();
-        unless(delays, "a game without the metric delay", measured ? "network.jitter" : "network.(jitter|latency)", "");
-        unless(delays, "a game without the metric delay", "groups\\.[^.]+\\.access", "");
+        unless(
+                delays,
+                "mode game without the metric delay",
+                measured ? "network.jitter" : "network.(jitter|latency)",
+                "");
+        unless(delays, "mode game without the metric delay", "groups\\.[^.]+\\.access", "");
         unless(
                 hasMetric("delay") || hasMetric("load"),
                 "the metric bandwidth",
@@ -168,7 +172,7 @@ final class UnusedRules {
             partly(
                     "a policy that scores deliveries",
                     "messages\\.(classes\\.[^.]+\\.)?rate",
-                    "with 'repair: false' it scores imaginary blocks, as in a game");
+                    "with 'repair: false' it scores imaginary blocks, as in mode game");
         }
         if (scenario.publishes() && !is("preferences.model", "stake")) {
             partly("the block messages", "preferences", "it weights peers only by 'preferences.model: stake'");
@@ -325,7 +329,10 @@ final class UnusedRules {
                         "preferences",
                         "it gives all targets the same weight"));
         if (!scenario.simulated() && scenario.game().newcomers() > 0) {
-            partly("the study of newcomers", "preferences|misbehaviour", "only the game among the earlier peers does");
+            partly(
+                    "the study of newcomers",
+                    "preferences|misbehaviour",
+                    "only the simulation of the earlier peers does");
         }
     }
 

@@ -109,7 +109,7 @@ public final class CellCodec {
                 | UncheckedIOException
                 | IllegalArgumentException
                 | IndexOutOfBoundsException e) {
-            throw new IOException("damaged cell file", e);
+            throw new IOException("damaged file of a simulation", e);
         }
     }
 
@@ -126,7 +126,7 @@ public final class CellCodec {
             throws IOException {
         List<String> head = lines.hasNext() ? lines.next() : List.of("");
         if (!head.get(0).equals(HEAD) || !head.get(1).equals(VERSION)) {
-            throw new IOException("cell file in an unknown format");
+            throw new IOException("file of a simulation in an unknown format");
         }
         Map<String, Double> values = new LinkedHashMap<>();
         List<Measured> measures = new ArrayList<>();
@@ -151,7 +151,7 @@ public final class CellCodec {
             }
         }
         if (!line.get(0).equals(END)) {
-            throw new IOException("truncated cell file");
+            throw new IOException("truncated file of a simulation");
         }
         Map<ResultColumn, Double> known = new LinkedHashMap<>();
         figures.forEach(figure -> known.put(figure, values.getOrDefault(figure.column(), Double.NaN)));

@@ -103,7 +103,7 @@ public record CellRecord(Replication figures, CellRows rows, List<List<String>> 
         if (replication.measures().stream().anyMatch(each -> each.name().equals(Measured.SAMPLED_SOURCES))) {
             boolean game = replication.traffic().isEmpty();
             notes.add(NoteKind.SAMPLED_SOURCES
-                    .note((game ? "games" : "simulations")
+                    .note((game ? "overlays" : "simulations")
                             + " of more than 'game.exact-up-to' peers are measured from sampled sources")
                     .advising("raise 'game.sources' for more precision")
                     .withDetail("They log no rewirings; "

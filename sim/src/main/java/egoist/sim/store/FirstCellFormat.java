@@ -67,7 +67,7 @@ final class FirstCellFormat {
             measures.add(new Measured(text(in), text(in), in.readDouble()));
         }
         if (in.read() >= 0) {
-            throw new IOException("extra bytes at the end of a cell file");
+            throw new IOException("extra bytes at the end of a simulation's file");
         }
         return new CellRecord(new Replication(cell, figures, traceHash, measures), new CellRows(rows), places, notes);
     }
@@ -93,7 +93,7 @@ final class FirstCellFormat {
     private static int count(DataInputStream in) throws IOException {
         int count = in.readInt();
         if (count < 0 || count > MAX_BYTES) {
-            throw new IOException("damaged cell file");
+            throw new IOException("damaged file of a simulation");
         }
         return count;
     }

@@ -75,7 +75,7 @@ class AssertionTest {
             delimiter = '|',
             value = {
                 "cost.k-random | at column 14 there is the end, not <, <=, > or >=",
-                "speed.k-random < 1 | at column 1 there is 'speed.k-random < 1', not one of the figures cost, ratio",
+                "speed.k-random < 1 | at column 1 there is 'speed.k-random < 1', not one of the results cost, ratio",
                 "cost < 1 | at column 6 there is '< 1', not a '.' and the label of a policy",
                 "cost.a < (1 | there is the end, not a ')'",
                 "cost.a < 1 when k = 2 | at column 12 there is 'when k = 2', not 'where' or the end",

@@ -179,7 +179,7 @@ class AnswerLimitsTest {
                 """).expect(4);
         String out =
                 Run.egoist("compare", results(), "--against=flood").expect(3).out();
-        assertSays(out, "| slip.py | 0 | - | incomplete |", "some cells of the run failed", warning);
+        assertSays(out, "| slip.py | 0 | - | incomplete |", "some simulations of the run failed", warning);
         assertSays(out, "sets 'mesh_degree' inside a function");
         assertFalse(out.contains("'wait'") || out.contains("MAX_WAIT"), out);
         assertSays(Run.egoist("check", "--rule", rule.toString()).out(), "warning: " + warning);

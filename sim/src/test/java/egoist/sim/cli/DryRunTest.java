@@ -58,20 +58,20 @@ class DryRunTest {
         assertFalse(Files.exists(results()), "a dry run wrote something");
         assertEquals(
                 List.of(
-                        "cells     12, 0 of them finished in " + results(),
-                        "points    one",
-                        "policies  k-random; full-mesh",
-                        "metrics   delay",
-                        "peers     12",
-                        "k         2; 3",
-                        "seeds     3"),
+                        "simulations  12, 0 of them finished in " + results(),
+                        "points       one",
+                        "policies     k-random; full-mesh",
+                        "metrics      delay",
+                        "peers        12",
+                        "k            2; 3",
+                        "seeds        3"),
                 first.out().lines().limit(7).toList());
         assertTrue(first.out().contains("into the heap of 1024 MiB"), first.out());
         assertTrue(first.out().contains("on 2 cores from a rough model"), first.out());
         assertEquals(ExitCodes.OK, run(HEAP_BYTES, "--only", "k=2").code());
         Outcome then = run(HEAP_BYTES, "--dry-run");
         assertFalse(then.out().contains(" 0 of them finished"), then.out());
-        assertTrue(then.out().contains("estimated from 9 finished cells"), then.out());
+        assertTrue(then.out().contains("estimated from 9 finished simulations"), then.out());
     }
 
     @Test
@@ -97,7 +97,7 @@ class DryRunTest {
                 .filter(line -> line.startsWith("time"))
                 .findFirst()
                 .orElseThrow();
-        assertTrue(time.contains("2 live cells"), time);
+        assertTrue(time.contains("2 live simulations"), time);
         String valid = Run.egoist("validate", file).expect(0).out();
         assertTrue(valid.contains(time.substring("time".length()).strip()), valid);
     }
@@ -110,7 +110,9 @@ class DryRunTest {
                 .toString();
         String out = Run.egoist("validate", file).expect(0).out();
         assertTrue(
-                out.contains("8 cells") && out.contains("write 10500 for one") && out.contains("write 20100 for one"),
+                out.contains("8 simulations")
+                        && out.contains("write 10500 for one")
+                        && out.contains("write 20100 for one"),
                 out);
         out = Run.egoist("validate", file, "--set", "peers=[10, 500]", "--set", "sweep.game.epochs=[20, 100]")
                 .expect(0)

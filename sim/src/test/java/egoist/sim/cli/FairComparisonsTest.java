@@ -182,7 +182,7 @@ class FairComparisonsTest {
         Result result = run("rewired-counts-the-start");
         assertEquals(List.of(19.5, 0.0, 0.0, 0.0), result.bySeed("best-response", ResultColumn.REWIRED));
         assertEquals(List.of(Double.NaN, 6.0, 14.0, 7.0), result.bySeed("best-response", ResultColumn.REST_EPOCH));
-        result.assertSays("3 of 4 games came to rest (median: epoch 7), 1 repeats a cycle of 8 epochs");
+        result.assertSays("3 of 4 simulations converged (median: epoch 7), 1 repeats a cycle of 8 epochs");
         result.assertSays("the cost moves by 0.13 %");
     }
 

@@ -50,7 +50,7 @@ class FirstScreenTest {
     static void run() {
         // A slow machine adds lines of progress. A resumed run has none, and differs only by its first sentence.
         Run.egoist(quickstart()).expect(0);
-        screen = shown(80, quickstart()).replaceFirst("(?s)^70 of 70 cells are already.*?again\n", "");
+        screen = shown(80, quickstart()).replaceFirst("(?s)^70 of 70 simulations are already.*?again\n", "");
     }
 
     @Test

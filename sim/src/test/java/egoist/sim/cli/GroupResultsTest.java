@@ -111,7 +111,7 @@ class GroupResultsTest {
         Run.egoist("merge", path("part1"), path("part2"), "--out", path("merged"))
                 .expect(0);
         Run.assertSameCsv(home.resolve("whole"), home.resolve("merged"));
-        assertTrue(run(SWEEP, "part1").expect(0).err().contains("6 of 12 cells are already finished"));
+        assertTrue(run(SWEEP, "part1").expect(0).err().contains("6 of 12 simulations are already finished"));
         Run.assertSameCsv(home.resolve("whole"), home.resolve("part1"));
         Run.egoist("verify", path("merged")).expect(0);
 
@@ -212,7 +212,7 @@ class GroupResultsTest {
                 .err();
         assertTrue(err.contains("there is no group 'hom'; the run has adopters, home, others"), err);
         assertTrue(
-                err.contains("a group has no figure bits") && err.contains("only a group has the figure links-in"),
+                err.contains("a group has no result bits") && err.contains("only a group has the result links-in"),
                 err);
     }
 

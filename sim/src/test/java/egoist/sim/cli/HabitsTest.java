@@ -171,7 +171,8 @@ class HabitsTest {
         String name = egoist("run", file.toString(), "--only", "polcy=k-random").err();
         assertTrue(name.contains("there is no 'polcy'; did you mean 'policy'?"), name);
         String value = egoist("run", file.toString(), "--only", "policy=random").err();
-        assertTrue(value.contains("--only: no cell has policy=random; there are policy k-random, k-closest"), value);
+        assertTrue(
+                value.contains("--only: no simulation has policy=random; there are policy k-random, k-closest"), value);
     }
 
     static Stream<String> everyCode() {

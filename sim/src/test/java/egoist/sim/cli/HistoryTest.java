@@ -212,6 +212,6 @@ class HistoryTest {
         String warned = Run.egoist("run", file, "--dry-run", "--set", "history=true")
                 .expect(0)
                 .err();
-        assertTrue(warned.contains("the history has about 205 million events and takes 3 GB"), warned);
+        assertTrue(warned.contains("history.csv.gz has about 205 million events and takes 3 GB"), warned);
     }
 }

@@ -146,7 +146,7 @@ class InterruptionTest {
             assertEquals(
                     1,
                     log.lines()
-                            .filter("egoist sim: saving the running cells"::equals)
+                            .filter("egoist sim: saving the running simulations"::equals)
                             .count(),
                     log);
             assertTrue(log.contains("was saved at"), log);
@@ -170,7 +170,7 @@ class InterruptionTest {
             assertTrue(process.waitFor(60, TimeUnit.SECONDS), "still running a minute after Ctrl-C");
             String log = Files.readString(folder.resolve("log"));
             assertEquals(130, process.exitValue(), log);
-            assertTrue(log.contains("aborted; finished cells are kept"), log);
+            assertTrue(log.contains("aborted; finished simulations are kept"), log);
             assertTrue(Files.readString(out.resolve("manifest.json")).contains("\"status\" : \"running\""));
         } finally {
             process.destroyForcibly();
@@ -184,7 +184,7 @@ class InterruptionTest {
         String first = interruptedSimulation(out);
         Matcher kept = Pattern.compile("was saved at (.+)").matcher(first);
         assertTrue(kept.find(), first);
-        assertTrue(first.contains("saving the running cells") && newestCheckpointMillis(out) > 0, first);
+        assertTrue(first.contains("saving the running simulations") && newestCheckpointMillis(out) > 0, first);
         String second = interruptedSimulation(out);
         assertTrue(second.contains("resumes from a checkpoint at " + kept.group(1)), first + second);
         assertFalse(second.contains("replacing the results"), second);

@@ -116,7 +116,8 @@ class KilledSweepTest {
         Map<Path, FileTime> before = stored(name);
         finish(name);
         assertTrue(
-                Files.readString(folder.resolve("log")).contains("cells are already finished"), "nothing was resumed");
+                Files.readString(folder.resolve("log")).contains("simulations are already finished"),
+                "nothing was resumed");
         Map<Path, FileTime> after = stored(name);
         before.forEach((path, time) -> assertEquals(time, after.get(path), "run again: " + path));
         runUndisturbed("undisturbed-" + seed);

@@ -116,7 +116,7 @@ class LargeGamesRunTest {
                 "policy=bounded-best-response");
         assertEquals(0, run.code(), run.err());
         assertTrue(
-                run.out().matches("(?s).*memory +about [5-9]\\d\\d MiB \\(one game of .*time +about \\d+ min.*"),
+                run.out().matches("(?s).*memory +about [5-9]\\d\\d MiB \\(one simulation of .*time +about \\d+ min.*"),
                 run.out());
     }
 

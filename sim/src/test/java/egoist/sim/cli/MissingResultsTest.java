@@ -94,7 +94,7 @@ class MissingResultsTest {
         run(SMALL + "policies: best-response", "out");
         Run plot = export("0");
         assertEquals(1, graphs(plot));
-        assertTrue(plot.err().contains("1 cell (best-response) are left out, because epoch 0"), plot.err());
+        assertTrue(plot.err().contains("1 simulation (best-response) are left out, because epoch 0"), plot.err());
         assertTrue(export("999").err().contains("are the final ones"));
         Files.delete(folder.resolve("out/rewirings.csv"));
         assertTrue(export("0").expect(2).err().contains("lacks rewirings.csv"));

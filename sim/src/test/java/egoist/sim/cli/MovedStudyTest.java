@@ -105,7 +105,7 @@ class MovedStudyTest {
         String manifest = Files.readString(results.resolve("manifest.json"));
         assertTrue(manifest.contains("\"../../data/rtt.csv\"") && !manifest.contains("ann/work"), manifest);
         Path moved = send(study, "renamed").resolve("results");
-        assertTrue(verify(moved.resolve("whole")).expect(ExitCodes.OK).out().startsWith("same: 2 cells"));
+        assertTrue(verify(moved.resolve("whole")).expect(ExitCodes.OK).out().startsWith("same: 2 simulations"));
         merge(moved, moved.resolve("merged")).expect(ExitCodes.OK);
         Run.assertSameCsv(moved.resolve("whole"), moved.resolve("merged"));
         verify(moved.resolve("merged")).expect(ExitCodes.OK);

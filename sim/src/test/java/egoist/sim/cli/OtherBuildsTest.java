@@ -54,7 +54,7 @@ class OtherBuildsTest {
         assertTrue(
                 told.contains("another build of Egoist (version " + Version.text()
                         + ", commit 915b12169b98) keeps its work in " + cells
-                        + " (finished cells: 1, checkpoints: 1, bb.checkpoint); this build runs every cell again and keeps"
+                        + " (finished simulations: 1, checkpoints: 1, bb.checkpoint); this build runs every simulation again and keeps"
                         + " those files"),
                 told);
         egoist("run", scenario, "--out", out.toString(), "--force").expect(ExitCodes.OK);

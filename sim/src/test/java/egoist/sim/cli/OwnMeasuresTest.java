@@ -157,7 +157,7 @@ class OwnMeasuresTest {
                 "open over time",
                 "length (ms)");
         assertHas(egoist(0, "compare", path("out"), "--measure", "open:30", "--ranking"), "value of open at 30 s");
-        assertHas(egoist(0, "verify", path("out"), "--allow-programs"), "same: 6 cells");
+        assertHas(egoist(0, "verify", path("out"), "--allow-programs"), "same: 6 simulations");
 
         runs.write("mine.py", "def measure(history): return 1");
         assertHas(egoist(0, "verify", path("out"), "--allow-programs"), "mine.py has changed since");
@@ -216,7 +216,7 @@ class OwnMeasuresTest {
         String output = run(4, "measures: [bad.py, mine.py]");
         assertHas(
                 output,
-                "a measure failed in best-response k=2 n=12 delay seed 0 and 2 more cells: bad.py line 2: ZeroDivisionError");
+                "a measure failed in best-response k=2 n=12 delay seed 0 and 2 more simulations: bad.py line 2: ZeroDivisionError");
         assertEquals(results, Files.readString(folder.resolve("out/runs.csv")));
         assertEquals(
                 List.of(3, 6), List.of(values("bad").size(), values("length").size()));

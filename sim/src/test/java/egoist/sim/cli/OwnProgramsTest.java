@@ -155,10 +155,10 @@ class OwnProgramsTest {
     void anEditRunsTheCellsOfThatPolicyAlone() throws IOException {
         own.allowed();
         run().expect(0);
-        assertTrue(run().expect(0).err().contains("4 of 4 cells are already finished"));
+        assertTrue(run().expect(0).err().contains("4 of 4 simulations are already finished"));
         own.write("Closest.java", OwnFiles.CLOSEST.replace("problem.degree()", "1"));
         Run edited = run().expect(0);
-        assertTrue(edited.err().contains("2 of 4 cells are already finished"), edited.err());
+        assertTrue(edited.err().contains("2 of 4 simulations are already finished"), edited.err());
         Path runs = results().resolve("runs.csv");
         assertFalse(OwnFiles.lines(runs, "k-closest").equals(OwnFiles.lines(runs, "Closest.java")));
     }
@@ -313,9 +313,9 @@ class OwnProgramsTest {
         run().expect(0);
         List<String> metrics = Files.readAllLines(results().resolve("summary.csv"));
         assertTrue(metrics.stream().anyMatch(line -> line.contains("Far.java")), metrics.toString());
-        assertTrue(run().expect(0).err().contains("8 of 8 cells are already finished"));
+        assertTrue(run().expect(0).err().contains("8 of 8 simulations are already finished"));
         own.write("Far.java", Files.readString(own.folder.resolve("Far.java")) + "// edited\n");
-        assertTrue(run().expect(0).err().contains("4 of 8 cells are already finished"));
+        assertTrue(run().expect(0).err().contains("4 of 8 simulations are already finished"));
         own.write("Line.java", Files.readString(own.folder.resolve("Line.java")) + "// edited\n");
         Run world = run().expect(0);
         assertFalse(world.err().contains("already finished"), world.err());

@@ -92,7 +92,7 @@ class OwnRulesTest {
         own.write(
                 "mine.py",
                 "seen = []\ndef forward(message):\n    seen.append(1)\n    return message.others()[:len(seen) % 2]\n");
-        assertSays(run(GAME, "mine.py"), "gave two answers to one problem");
+        assertSays(run(GAME, "mine.py"), "made two different decisions for one problem");
     }
 
     @Test

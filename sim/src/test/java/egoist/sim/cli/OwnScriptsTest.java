@@ -136,7 +136,7 @@ class OwnScriptsTest {
         assertEquals(lines("k-closest"), lines("data.py"));
         own.write("skip.txt", "3");
         String said = run("k-closest, data.py").expect(0).err();
-        assertTrue(said.contains("2 of 4 cells are already finished") && !said.contains("a change of"), said);
+        assertTrue(said.contains("2 of 4 simulations are already finished") && !said.contains("a change of"), said);
         assertNotEquals(lines("k-closest"), lines("data.py"));
     }
 
@@ -179,7 +179,7 @@ class OwnScriptsTest {
                 expected,
                 "own-state",
                 "choose.calls = getattr(choose, 'calls', 0) + 1; return problem.nearest()[choose.calls % 2:][:2]",
-                "gave two answers to one problem");
+                "made two different decisions for one problem");
         python(expected, "endless", "while True: pass", "endless.py gave no answer within 2 s (peer ");
         bare(expected, "text", "echo closest", "text answered with invalid JSON: closest");
         bare(
@@ -267,7 +267,7 @@ class OwnScriptsTest {
         assertEquals(lines("k-closest"), lines("closest.py"));
         own.write("order.py", "def first(problem):\n    return problem.nearest()[-problem.k:]\n");
         Run edited = run("k-closest, closest.py").expect(0);
-        assertTrue(edited.err().contains("2 of 4 cells are already finished"), edited.err());
+        assertTrue(edited.err().contains("2 of 4 simulations are already finished"), edited.err());
         assertNotEquals(lines("k-closest"), lines("closest.py"));
         own.write("order.py", "");
         assertTrue(Run.egoist("verify", results().toString()).expect(0).out().contains("its copy"));

@@ -277,7 +277,7 @@ class PolicyRecordsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        problem.record('=<b>', 1)                          | cannot name a record
+        problem.record('=<b>', 1)                          | cannot name a recorded number
         problem.record(3, 1)                               | must be a string
         problem.record('x', float('nan'))                  | line 3: ValueError: 'x' must be a finite number
         problem.record('x', '1')                           | must be a finite number

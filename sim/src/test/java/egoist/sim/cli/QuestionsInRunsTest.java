@@ -118,7 +118,7 @@ class QuestionsInRunsTest {
                 plain.err());
 
         Run asked = egoist("run", question, out).expect(0);
-        assertTrue(asked.err().contains("8 of 8 cells are already finished"), asked.err());
+        assertTrue(asked.err().contains("8 of 8 simulations are already finished"), asked.err());
         assertTrue(asked.out().contains("\nWith k = 2, ") && asked.out().lines().count() < 30, asked.out());
         String report = Files.readString(folder.resolve("out/report.html"));
         assertTrue(report.contains("Time until 67 % have a message, by size"));
@@ -166,8 +166,8 @@ class QuestionsInRunsTest {
             delimiter = ';',
             value = {
                 "compare: {by: propagation-p68-ms}; did you mean 'propagation-p67-ms'",
-                "compare: {by: messages-p90-ms}; there is no figure or measure",
-                "compare: {by: vote/messages-p90-ms}; in a game only with 'messages.repair: false'",
+                "compare: {by: messages-p90-ms}; there is no result or measure",
+                "compare: {by: vote/messages-p90-ms}; in mode game only with 'messages.repair: false'",
                 "compare: {among: sise}; did you mean 'size'",
                 "compare: {against: best-respons}; did you mean 'best-response'",
                 "compare: {group: hom}; did you mean 'home'",

@@ -87,7 +87,7 @@ class RightValuesTest {
         Path out = folder.resolve("rest");
         Run run = Run.egoist("run", scenario.toString(), "--set", setting, "--out", out.toString(), "--details")
                 .expect(ExitCodes.OK);
-        assertFalse(run.out().contains("not at rest"), run.out());
+        assertFalse(run.out().contains("did not converge"), run.out());
         ResultFolder.open(out).summary().forEach(row -> {
             assertEquals(0, row.value(ResultColumn.REWIRED), row.toString());
             assertEquals(0, row.value(ResultColumn.UNCONVERGED), row.toString());

@@ -53,7 +53,7 @@ class RunCommandTest {
         assertEquals(ExitCodes.OK, outcome.code(), outcome.err());
         assertTrue(outcome.out().contains("| 2 | best-response |"), outcome.out());
         assertTrue(outcome.out().contains("| unclear |"), "three seeds show no winner: " + outcome.out());
-        assertTrue(outcome.err().contains("30 cells: 30 ok, 0 failed, 0 skipped"), outcome.err());
+        assertTrue(outcome.err().contains("30 simulations: 30 ok, 0 failed, 0 skipped"), outcome.err());
         assertEquals(1 + 10, Files.readAllLines(out.resolve("summary.csv")).size());
         assertEquals(1 + 30, Files.readAllLines(out.resolve("runs.csv")).size());
         assertEquals(1 + 3 * 12, Files.readAllLines(out.resolve("peers.csv")).size());
@@ -202,7 +202,8 @@ class RunCommandTest {
         Run outcome = egoist("validate", scenario(SMALL).toString());
         assertEquals(ExitCodes.OK, outcome.code(), outcome.err());
         assertTrue(
-                outcome.out().matches("ok: small, 30 cells, about [0-9.]+ s on [0-9]+ cores? from a rough model.*\n"),
+                outcome.out()
+                        .matches("ok: small, 30 simulations, about [0-9.]+ s on [0-9]+ cores? from a rough model.*\n"),
                 outcome.out());
     }
 

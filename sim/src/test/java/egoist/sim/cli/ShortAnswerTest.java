@@ -132,7 +132,7 @@ class ShortAnswerTest {
         assertTrue(
                 flat(String.join(" ", lines))
                         .contains(
-                                "note: games of more than 'game.exact-up-to' peers are measured from sampled sources; raise 'game.sources' for more precision "),
+                                "note: overlays of more than 'game.exact-up-to' peers are measured from sampled sources; raise 'game.sources' for more precision "),
                 lines::toString);
     }
 

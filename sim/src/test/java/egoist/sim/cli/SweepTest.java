@@ -125,7 +125,8 @@ class SweepTest {
         assertEquals(8, before.size());
         Run more = run("some");
         assertTrue(
-                more.expect(ExitCodes.OK).err().contains("8 of " + CELLS + " cells are already finished"), more.err());
+                more.expect(ExitCodes.OK).err().contains("8 of " + CELLS + " simulations are already finished"),
+                more.err());
         List<FileTime> after = storedTimes("some");
         assertTrue(after.containsAll(before), "a finished cell was written again");
         assertSameCsv(whole, folder.resolve("some"));
@@ -227,7 +228,7 @@ class SweepTest {
         run("whole", "--only", "k=2,eps=0|0.1", "--quiet").expect(ExitCodes.OK);
         String verified = folder.resolve("whole").toString();
         assertTrue(
-                egoist("verify", verified, "--quiet").expect(ExitCodes.OK).out().startsWith("same: 32 cells"));
+                egoist("verify", verified, "--quiet").expect(ExitCodes.OK).out().startsWith("same: 32 simulations"));
         Path runs = folder.resolve("whole/runs.csv");
         List<String> lines = new ArrayList<>(Files.readAllLines(runs));
         String[] fields = lines.get(5).split(",", -1);
@@ -263,12 +264,12 @@ class SweepTest {
         Run partial =
                 egoist(new OneCellFails(), "run", file, "--only", "k=2,eps=0,game.epochs=3", "--out", out.toString());
         partial.expect(SimExitCodes.PARTIAL);
-        assertTrue(partial.err().contains("8 cells: 7 ok, 1 failed, 0 skipped"), partial.err());
+        assertTrue(partial.err().contains("8 simulations: 7 ok, 1 failed, 0 skipped"), partial.err());
         assertTrue(partial.err().contains("failed: no luck today"), partial.err());
         String condition = "policy=BR,k=2,n=12,metric=delay,seed=1,game.epochs=3,eps=0";
         assertTrue(partial.err().contains("alone: egoist sim run " + file + " --only " + condition), partial.err());
         assertTrue(Files.readString(out.resolve("manifest.json")).contains("\"status\" : \"partial\""));
-        assertTrue(run("alone", "--only", condition).err().contains("1 cell: 1 ok"));
+        assertTrue(run("alone", "--only", condition).err().contains("1 simulation: 1 ok"));
         run("partial", "--only", "k=2,eps=0,game.epochs=3").expect(ExitCodes.OK);
         run("whole", "--only", "k=2,eps=0,game.epochs=3").expect(ExitCodes.OK);
         assertSameCsv(folder.resolve("whole"), out);
@@ -287,7 +288,7 @@ class SweepTest {
                 "--out",
                 out.toString());
         stopped.expect(ExitCodes.USAGE);
-        assertTrue(stopped.err().contains("8 cells: 0 ok, 1 failed, 7 skipped"), stopped.err());
+        assertTrue(stopped.err().contains("8 simulations: 0 ok, 1 failed, 7 skipped"), stopped.err());
         assertTrue(stopped.err().contains("stopped at the first failure (--fail-fast)"), stopped.err());
     }
 

@@ -159,7 +159,7 @@ class WhatIfTest {
         Files.writeString(folder.resolve("mine.links.csv"), "from,to\n0,1\n1,2\n2,3\n3,0\n");
         String said = words(whatIf("--set=network.latency.file=" + file).out());
         assertTrue(said.contains("33.3 % of the pairs have no measured delay"), said);
-        assertTrue(said.contains("today has one-way links, because its links have no reverse"), said);
+        assertTrue(said.contains("the current overlay has one-way links, because its links have no reverse"), said);
     }
 
     @Test

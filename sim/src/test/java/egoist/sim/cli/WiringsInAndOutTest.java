@@ -134,7 +134,7 @@ class WiringsInAndOutTest {
                 folder.resolve("two.yaml").toString(),
                 "--out",
                 folder.resolve("two").toString());
-        assertTrue(edited.expect(ExitCodes.OK).err().contains("4 of 6 cells are already finished"), edited.err());
+        assertTrue(edited.expect(ExitCodes.OK).err().contains("4 of 6 simulations are already finished"), edited.err());
         assertEquals(costs(run, "k-closest"), costs(folder.resolve("two"), "one"));
         assertEquals(costs(run, "best-response"), costs(folder.resolve("two"), "two"));
     }

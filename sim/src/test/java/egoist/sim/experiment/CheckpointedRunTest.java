@@ -209,7 +209,7 @@ class CheckpointedRunTest {
         assertNotNull(run(watch("me"), Integer.MAX_VALUE));
         assertEquals(expected, HistoryRows.text(folder));
         assertEquals(List.of("resumed at 70000000", "resumed at 70000000"), events.subList(0, 2));
-        assertTrue(events.get(2).contains("the history before the checkpoint is missing"), events.toString());
+        assertTrue(events.get(2).contains("the events before the checkpoint are missing"), events.toString());
     }
 
     @Test

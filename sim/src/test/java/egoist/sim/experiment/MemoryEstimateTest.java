@@ -66,7 +66,7 @@ class MemoryEstimateTest {
         Scenario scenario = new ScenarioReader().read(file, List.of()).orThrow();
         String biggest = MemoryEstimate.of(Grid.of(scenario), Grid.of(scenario).cells(), 2)
                 .biggest();
-        assertTrue(biggest.startsWith("2 games at once"), biggest);
+        assertTrue(biggest.startsWith("2 simulations at once"), biggest);
     }
 
     private void compare(int peers, int links, String policy, String... lines)

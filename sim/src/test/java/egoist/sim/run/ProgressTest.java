@@ -93,7 +93,7 @@ class ProgressTest {
                             "provisional cost (ms), 2000 peers, k = 5:",
                             "  best-response  seed 0 now costs 82.2 ms",
                             "  k-random       150.5 in 2 seeds",
-                            "[=======   ] 0/1 cell, about 5 min left; epoch 31/40, turn 0/2000"),
+                            "[=======   ] 0/1 simulation, about 5 min left; epoch 31/40, turn 0/2000"),
                     screen());
         }
         assertEquals("", screen().get(5));
@@ -102,7 +102,7 @@ class ProgressTest {
     @Test
     void aShortRunShowsOnlyTheClausesThatFitTheTerminal() {
         play(progress(35, "cost", false), 55);
-        assertEquals(List.of("0/1 cell, about 16 s left"), screen());
+        assertEquals(List.of("0/1 simulation, about 16 s left"), screen());
     }
 
     @Test
@@ -111,7 +111,7 @@ class ProgressTest {
         assertEquals(
                 16, screen().stream().filter(line -> line.contains(" left")).count(), err::toString);
         assertTrue(screen().contains("  k-random       3.0000 in 2 seeds"), err::toString);
-        assertTrue(err.toString().contains("0 of 1 cell after 18 s, about 1 h 19 min left"), err::toString);
+        assertTrue(err.toString().contains("0 of 1 simulation after 18 s, about 1 h 19 min left"), err::toString);
         assertFalse(err.toString().contains("\r["));
     }
 

@@ -61,8 +61,8 @@ public final class CheckedRule implements ForwardingRule {
         if (decisions.getAndIncrement() % ASKED_TWICE == 0) {
             Forwarding again = checked(problem);
             if (!again.equals(answer)) {
-                throw new InvalidProgramException(file + " gave two answers to one problem, " + answer + " and " + again
-                        + " (" + where(problem) + "): a rule must depend only on the problem");
+                throw new InvalidProgramException(file + " made two different decisions for one problem, " + answer
+                        + " and " + again + " (" + where(problem) + "): a rule must depend only on the problem");
             }
         }
         return answer;

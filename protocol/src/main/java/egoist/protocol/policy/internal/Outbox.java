@@ -43,7 +43,7 @@ public final class Outbox {
         if (letters.size() >= talking().allowance()) {
             throw new RefusalException(
                     "too many letters; does each one cause another without end? A peer may send " + Call.BURST
-                            + " at once and " + Call.PER_SECOND + " a second, and a turn of a game may cause "
+                            + " at once and " + Call.PER_SECOND + " a second, and a turn in mode game may cause "
                             + Call.PER_TURN
                             + " plus " + Call.PER_TURN_AND_PEER + " for each peer");
         }

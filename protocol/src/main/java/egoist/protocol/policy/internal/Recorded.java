@@ -22,8 +22,8 @@ public record Recorded(String name, double value) {
         if (name.length() > MAX_LENGTH || !NAME.matcher(name).matches()) {
             String shown = name.length() > MAX_LENGTH ? name.substring(0, MAX_LENGTH) + "..." : name;
             throw new IllegalArgumentException(
-                    "'" + shown.replaceAll("\\p{C}", "?") + "' cannot name a record; a name has up to " + MAX_LENGTH
-                            + " ASCII letters, digits, '-' and '_', and begins with a letter");
+                    "'" + shown.replaceAll("\\p{C}", "?") + "' cannot name a recorded number; a name has up to "
+                            + MAX_LENGTH + " ASCII letters, digits, '-' and '_', and begins with a letter");
         }
         if (!Double.isFinite(value)) {
             throw new IllegalArgumentException("the value of '" + name + "' must be a finite number, not " + value);

@@ -115,7 +115,7 @@ final class ClusterRun implements CellRun, AutoCloseable {
 
     private CompletableFuture<CellTask.Outcome> outcome(Cell cell) {
         return outcomes.getOrDefault(
-                cell.index(), CompletableFuture.failedFuture(new IllegalStateException("no such cell")));
+                cell.index(), CompletableFuture.failedFuture(new IllegalStateException("no such simulation")));
     }
 
     private List<CellTask.Outcome> onCluster(List<Cell> batch) {

@@ -124,7 +124,7 @@ class SparkClusterIT {
     void sparksOwnMainClassRunsTheJar() throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("cells.yaml"), CELLS_40.formatted(30));
         String log = finish(submit(file));
-        assertTrue(log.contains("40 cells on Spark "), log);
+        assertTrue(log.contains("40 simulations on Spark "), log);
         SameFiles.assertAsOnThreads(file, folder.resolve("threads"), folder.resolve("spark"));
     }
 
@@ -132,7 +132,7 @@ class SparkClusterIT {
         assertTrue(process.waitFor(5, TimeUnit.MINUTES), "still running");
         String log = Files.readString(folder.resolve("log"));
         assertEquals(0, process.exitValue(), log);
-        assertTrue(log.contains("40 cells: 40 ok, 0 failed, 0 skipped"), log);
+        assertTrue(log.contains("40 simulations: 40 ok, 0 failed, 0 skipped"), log);
         return log;
     }
 

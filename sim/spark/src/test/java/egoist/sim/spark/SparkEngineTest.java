@@ -45,7 +45,7 @@ class SparkEngineTest {
             }
             """);
         String log = runOnSpark(file, "1g", 0);
-        assertTrue(log.contains("48 cells on Spark "), log);
+        assertTrue(log.contains("48 simulations on Spark "), log);
         SameFiles.assertAsOnThreads(file, folder.resolve("threads"), folder.resolve("spark"));
         assertTrue(Files.readString(folder.resolve("spark/measures.csv")).contains(",opened,,28,"));
         assertEquals(

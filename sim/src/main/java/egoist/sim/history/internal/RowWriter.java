@@ -34,7 +34,7 @@ final class RowWriter implements AutoCloseable {
     /** Checks that the file still begins with the bytes of an earlier {@link #sync}. */
     void check(long bytes) throws IOException {
         if (!GzipMembers.areIntact(file, bytes)) {
-            throw new IOException("the history before the checkpoint is missing from " + file);
+            throw new IOException("the events before the checkpoint are missing from " + file);
         }
     }
 

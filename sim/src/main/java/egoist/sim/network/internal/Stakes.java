@@ -61,7 +61,7 @@ public final class Stakes implements Preference {
     public static Registry<Preference> addTo(Registry<Preference> registry) {
         return registry.add(
                 "stake",
-                "a stake for each peer, which weights it as a target, as the source of messages and in the shares of propagation",
+                "a stake for each peer, such as its tokens or mining power, which weights it as a target, as the source of messages and in the shares of propagation",
                 PARAMETERS,
                 Stakes::new);
     }

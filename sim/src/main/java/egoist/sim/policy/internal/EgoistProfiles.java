@@ -98,7 +98,7 @@ final class EgoistProfiles {
                                 "one-relay",
                                 "RON (Andersen et al., SOSP 2001)",
                                 Knowledge.MESH,
-                                "Egoist models the original's paths, not its protocol. A game calculates the control traffic from a formula. The "
+                                "Egoist models the original's paths, not its protocol. Mode game calculates the control traffic from a formula. The "
                                         + "policy ignores k.")
                         .style(26)
                         .traffic(Traffic.RELAY_MESH),
@@ -106,7 +106,7 @@ final class EgoistProfiles {
                                 "quorum-mesh",
                                 "the quorum system of Sontag et al. (CoNEXT 2009)",
                                 Knowledge.MESH,
-                                "Egoist models the original's paths, not its protocol. A game calculates the control traffic from a formula. The "
+                                "Egoist models the original's paths, not its protocol. Mode game calculates the control traffic from a formula. The "
                                         + "policy ignores k.")
                         .style(27)
                         .traffic(Traffic.QUORUM_MESH),
@@ -128,7 +128,7 @@ final class EgoistProfiles {
                                 "bounded-best-response",
                                 "this project",
                                 Knowledge.LANDMARKS,
-                                "A game elects the landmarks and draws the random peers, for which real peers need messages. With full views, a "
+                                "Mode game elects the landmarks and draws the random peers, for which real peers need messages. With full views, a "
                                         + "peer computes the distances from its link state, so it sends as much as under best-response. All targets have "
                                         + "the same weight. Under the metric bandwidth, it minimises sums of inverse bandwidths.")
                         .style(37)

@@ -109,7 +109,7 @@ public record Journals(Path folder) {
         Matcher name = name(file);
         int peer = name.matches() ? Integer.parseInt(name.group(1)) : cell.peers();
         if (peer >= cell.peers()) {
-            throw new RefusalException("the cell has no such peer");
+            throw new RefusalException("the simulation has no such peer");
         }
         long seed = cell.conditions().seed(peer, Integer.parseInt(name.group(2)));
         try (InputStream bytes = Files.newInputStream(file);

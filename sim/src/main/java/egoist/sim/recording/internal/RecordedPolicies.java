@@ -143,7 +143,7 @@ final class RecordedPolicies {
         if (useLinksBothWays()) {
             notes.add(
                     "links are used both ways, and announcements do not say which end chose one, so the rewirings per epoch are not reported"
-                            + " and the history has each link twice");
+                            + " and history.csv.gz has each link twice");
         } else {
             own.builtIn().ifPresent(policy -> noteSurplusLinks(policy, notes));
         }

@@ -113,7 +113,7 @@ final class RecordedScenario {
                 + setup.name());
         notes.add(
                 "control traffic, packet loss and changes of delays are not recorded; each link counts with the median delay of its pair");
-        notes.add("the history has the differences between samples " + Durations.text(recording.sampleMicros)
+        notes.add("history.csv.gz has the differences between samples " + Durations.text(recording.sampleMicros)
                 + " apart, without causes, refusals or shorter-lived links"
                 + (usesLinksBothWays() ? ", and lists each link from both its ends" : ""));
         double variation = recording.delays.variation();
@@ -135,7 +135,7 @@ final class RecordedScenario {
                 .sum();
         if (unknown > 0) {
             notes.add(unknown + " of " + names.size() * (names.size() - 1L) / 2
-                    + " pairs of members reported no delay, as hidden members do"
+                    + " pairs of members reported no delay, as members behind NAT do"
                     + " between them; in the scenario, such pairs cannot exchange messages");
         }
 

@@ -64,7 +64,7 @@ public final class ModeTables {
                 "\n" + table.terminal(columns)
                         + Terminal.fitted(
                                 ratio + ": the ratio in the same network, seed by seed; " + FILE
-                                        + " has every figure and measure\n",
+                                        + " has every result and measure\n",
                                 columns,
                                 2);
             case MARKDOWN -> "\n" + table.markdown();

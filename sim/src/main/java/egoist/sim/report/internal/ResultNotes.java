@@ -166,7 +166,7 @@ public final class ResultNotes {
             double[] rests = sorted(games, ResultColumn.REST_EPOCH);
             if (!unconverged.isEmpty()) {
                 notes.add(policy + ": " + (games.size() - unconverged.size()) + " of " + games.size()
-                        + " games came to rest"
+                        + " simulations converged"
                         + (rests.length == 0 ? "" : " (median: epoch " + median(rests, 1, 0) + ")") + ", "
                         + describeUnconverged(unconverged));
             } else if (rests.length > 0) {
@@ -174,7 +174,7 @@ public final class ResultNotes {
             }
         });
         if (!alwaysAtRest.isEmpty()) {
-            notes.add("At rest in every game, from epoch (median): " + String.join(", ", alwaysAtRest) + ".");
+            notes.add("Converged in every simulation, at epoch (median): " + String.join(", ", alwaysAtRest) + ".");
         }
     }
 
@@ -193,7 +193,8 @@ public final class ResultNotes {
         if (ranges.length == 0) {
             return String.join(" and ", kinds) + ".";
         }
-        return String.join(" and ", kinds) + ". Where not at rest, " + median(sorted(games, ResultColumn.REWIRED), 1, 1)
+        return String.join(" and ", kinds) + ". In those that did not converge, "
+                + median(sorted(games, ResultColumn.REWIRED), 1, 1)
                 + " peers re-wire in an epoch and the cost moves by " + median(ranges, 100, 2) + " % (medians; at most "
                 + Numbers.fixed(100 * ranges[ranges.length - 1], 2) + " %).";
     }

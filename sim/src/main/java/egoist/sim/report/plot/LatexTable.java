@@ -98,7 +98,7 @@ public final class LatexTable {
         });
         return "% " + folder.name().replaceAll("\\s+", " ")
                 + ": means and half their 95 % confidence intervals over the seeds.\n"
-                + "% Bold: significantly best of its setting. Dagger: significantly worse than the best. Circle: some cells were still rewiring.\n"
+                + "% Bold: significantly best of its setting. Dagger: significantly worse than the best. Circle: some simulations were still rewiring.\n"
                 + tabular(head, names, lines, notes);
     }
 

@@ -25,7 +25,7 @@ record SelectedLinks(ResultFolder folder, PlotFiles.Choice choice, Consumer<Stri
         List<Topology> known = atEpoch(all);
         note(
                 treatments(known, Topology::isFromHistory),
-                "come from the history, so their edges lack 'cost' and 'donated'");
+                "come from history.csv.gz, so their edges lack 'cost' and 'donated'");
         if (known.isEmpty()) {
             throw new RefusalException("there are no links to export");
         }
@@ -60,11 +60,11 @@ record SelectedLinks(ResultFolder folder, PlotFiles.Choice choice, Consumer<Stri
                 > lastEpochs.getOrDefault(List.of(each.treatment(), each.world().seed()), epoch);
         Predicate<Topology> known = ended.or(each -> !each.log().isEmpty());
         List<Topology> all = Topology.withHistory(folder, topologies, epoch, 1);
-        note(treatments(all, ended), "are the final ones, because these cells ended before epoch " + epoch);
+        note(treatments(all, ended), "are the final ones, because these simulations ended before epoch " + epoch);
         note(
                 treatments(all, known.negate()),
                 "are left out, because epoch " + epoch
-                        + " was not recorded; a finished run with 'history: true' has every epoch of every cell");
+                        + " was not recorded; a finished run with 'history: true' has every epoch of every simulation");
         return all.stream().filter(known).toList();
     }
 
@@ -75,8 +75,8 @@ record SelectedLinks(ResultFolder folder, PlotFiles.Choice choice, Consumer<Stri
     private void note(List<Treatment> cells, String predicate) {
         if (!cells.isEmpty()) {
             String policies = cells.stream().map(Treatment::policy).distinct().collect(Collectors.joining(", "));
-            notes.accept("the links of " + cells.size() + (cells.size() == 1 ? " cell (" : " cells (") + policies + ") "
-                    + predicate);
+            notes.accept("the links of " + cells.size() + (cells.size() == 1 ? " simulation (" : " simulations (")
+                    + policies + ") " + predicate);
         }
     }
 }

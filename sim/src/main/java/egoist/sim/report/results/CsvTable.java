@@ -113,7 +113,7 @@ final class CsvTable {
             try {
                 return Objects.checkIndex(integer(column), integer("n"));
             } catch (IndexOutOfBoundsException e) {
-                throw invalidField(column, text(column), "a peer of the cell", e);
+                throw invalidField(column, text(column), "a peer of the simulation", e);
             }
         }
 
@@ -151,7 +151,7 @@ final class CsvTable {
         /** Checks that the row's peer can have a link to a peer that a field names, and returns the latter. */
         int neighbour(String column, int neighbour) {
             if (neighbour < 0 || neighbour >= integer("n") || neighbour == peer("peer")) {
-                throw invalidField(column, Integer.toString(neighbour), "another peer of the cell", null);
+                throw invalidField(column, Integer.toString(neighbour), "another peer of the simulation", null);
             }
             return neighbour;
         }

@@ -55,7 +55,7 @@ public record Question(String by, String among, String against, String group, St
 
     /** The keys of the block. */
     public static final List<Parameter> PARAMETERS = List.of(
-            Parameter.text("by", DEFAULT.by, "the figure or measure that decides, like messages-p90-ms or stretch:p95"),
+            Parameter.text("by", DEFAULT.by, "the result or measure that decides, like messages-p90-ms or stretch:p95"),
             Parameter.text(
                     "among",
                     POLICY,
@@ -68,9 +68,11 @@ public record Question(String by, String among, String against, String group, St
                     Integer.MAX_VALUE,
                     List.of(),
                     "the value of 'among' to which changes refer; the best one by default"),
-            Parameter.text(GROUP, "", "the group of peers whose figure or measure decides; all peers by default"),
+            Parameter.text(GROUP, "", "the group of peers whose result or measure decides; all peers by default"),
             Parameter.text(
-                    "where", "", "condition that selects the results to compare, like k = 8; all cells run regardless"),
+                    "where",
+                    "",
+                    "condition that selects the results to compare, like k = 8; all simulations run regardless"),
             Parameter.flag("more-is-better", false, "whether more is better although 'by' declares the opposite"));
 
     private static final int MAX_LISTED = 30;
@@ -202,7 +204,7 @@ public record Question(String by, String among, String against, String group, St
                 .forEach(name -> names.addAll(List.of(name, MeasureLabels.plain(name))));
         require(
                 "by",
-                "figure or measure of a group",
+                "result or measure of a group",
                 GroupColumns.called(by).map(ResultColumn::name).orElse(by),
                 names);
     }

@@ -52,7 +52,7 @@ public final class RecordNames {
 
     /** Returns the error for a record whose name is taken. */
     public static String clash(String name) {
-        return "a policy records '" + name
+        return "a policy records a number as '" + name
                 + "', but that name belongs to Egoist's own results; choose another, such as 'my-" + name + "'";
     }
 }

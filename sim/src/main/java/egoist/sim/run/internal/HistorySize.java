@@ -28,7 +28,7 @@ public final class HistorySize {
         }
         return bytes < LARGE_BYTES
                 ? Optional.empty()
-                : Optional.of("if each peer replaces one link in each epoch, the history has about "
+                : Optional.of("if each peer replaces one link in each epoch, history.csv.gz has about "
                         + Math.round(events / 1e6) + " million events and takes " + Math.round(bytes / 1e9)
                         + " GB of disk; fewer seeds or epochs, or a shorter run, make it smaller");
     }

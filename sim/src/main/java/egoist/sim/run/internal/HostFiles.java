@@ -19,7 +19,8 @@ import java.util.Optional;
 /** The files that a run on several hosts adds to its result folder: the delays between them, and a scenario that simulates the run. */
 public record HostFiles(Path directory) {
 
-    static final String REMEDY = "; choose another --out, or run all cells again, with --force and without --only";
+    static final String REMEDY =
+            "; choose another --out, or run all simulations again, with --force and without --only";
 
     private static final String DELAYS = "host-delays.txt";
 

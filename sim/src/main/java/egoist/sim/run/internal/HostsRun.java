@@ -25,7 +25,7 @@ public final class HostsRun {
         if (live.isEmpty()
                 || !live.stream().allMatch(cell -> grid.scenario(cell).partialViews())) {
             throw new UserError(
-                    "--hosts needs live cells, all with partial views: set 'mode: live' and 'protocol.view: partial'");
+                    "--hosts needs live simulations, all with partial views: set 'mode: live' and 'protocol.view: partial'");
         }
         if (live.stream().flatMap(cell -> grid.scenario(cell).faults().stream()).anyMatch(Fault::readsLinks)) {
             throw new UserError(
@@ -49,7 +49,7 @@ public final class HostsRun {
         Optional<String> change =
                 measured.changeSince(earlier, host -> hosts.get(host).toString());
         if (change.isPresent() && !replaceable) {
-            throw new UserError(change.get() + " for the cells in " + directory + HostFiles.REMEDY);
+            throw new UserError(change.get() + " for the simulations in " + directory + HostFiles.REMEDY);
         }
         return change.isPresent() ? measured : earlier;
     }

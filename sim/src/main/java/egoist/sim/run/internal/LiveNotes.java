@@ -34,7 +34,7 @@ public final class LiveNotes {
         String figures = String.format(
                 Locale.ROOT,
                 "%s, 99 %% of the timers fired within %.1f ms (bound %.0f ms) and all within %.0f ms (bound %.0f ms); %s",
-                live.size() == 1 ? "in the live cell" : "in every live cell",
+                live.size() == 1 ? "in the live simulation" : "in every live simulation",
                 worst(live, Distortion::timerMillis),
                 Distortion.MAX_TIMER_MILLIS,
                 Math.ceil(worst(live, Distortion::worstTimerMillis)),
@@ -69,7 +69,7 @@ public final class LiveNotes {
         return NoteKind.LIVE_WARNING
                 .note(String.format(
                         Locale.ROOT,
-                        "%s%.1f %% of a live cell's datagrams, which a simulation does not",
+                        "%s%.1f %% of a live simulation's datagrams, which mode protocol does not",
                         LOST,
                         100 * share))
                 .advising(remedy);
@@ -77,9 +77,10 @@ public final class LiveNotes {
 
     private static Note driftWarning(double millis) {
         return NoteKind.LIVE_WARNING
-                .note("the hosts' clocks drifted up to " + Math.round(millis)
-                        + " ms apart in a cell, which shifts the times of messages, records and the history")
-                .advising("run NTP on all hosts, or use shorter cells");
+                .note(
+                        "the hosts' clocks drifted up to " + Math.round(millis)
+                                + " ms apart in a simulation, which shifts the times of messages, of recorded numbers, and in history.csv.gz")
+                .advising("run NTP on all hosts, or use shorter simulations");
     }
 
     /** Returns the short notes that stand beside every answer. The warnings have the details and the remedies. */
@@ -88,12 +89,13 @@ public final class LiveNotes {
         int distorted = distorted(live).size();
         List<String> limits = new ArrayList<>();
         if (distorted > 0) {
-            limits.add((live.size() == 1 ? "the live cell" : distorted + " of " + live.size() + " live cells")
-                    + (distorted == 1 ? " is" : " are") + " distorted; see " + Distortion.TIMERS + " and "
-                    + Distortion.DELAYS + " in measures.csv");
+            limits.add(
+                    (live.size() == 1 ? "the live simulation" : distorted + " of " + live.size() + " live simulations")
+                            + (distorted == 1 ? " is" : " are") + " distorted; see " + Distortion.TIMERS + " and "
+                            + Distortion.DELAYS + " in measures.csv");
         }
         if (worstLoss(live).isPresent()) {
-            limits.add("a live cell lost datagrams; see " + Distortion.DATAGRAMS + " in measures.csv");
+            limits.add("a live simulation lost datagrams; see " + Distortion.DATAGRAMS + " in measures.csv");
         }
         if (worstDrift(live).isPresent()) {
             limits.add("the hosts' clocks drifted apart; see " + Distortion.DRIFT + " in measures.csv");

@@ -164,7 +164,7 @@ public final class LivePlan {
                 .mapToInt(resource -> needs.mostNodes(room, resource))
                 .min()
                 .orElseThrow();
-        return "about " + most + " " + needs.noun() + " fit into one cell at these periods ("
+        return "about " + most + " " + needs.noun() + " fit into one simulation at these periods ("
                 + Arrays.stream(Resource.values())
                         .map(resource -> resource.label + ": " + needs.mostNodes(room, resource))
                         .collect(Collectors.joining(", "))

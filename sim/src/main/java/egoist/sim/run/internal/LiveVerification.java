@@ -59,7 +59,7 @@ public final class LiveVerification {
             if (LivePlan.isLive(grid, cell) && twins[cell.index()] == cell.index() && !repetition.has(key)) {
                 Optional<CellRecord> record = stored.read(key, cell);
                 if (record.isEmpty()) {
-                    throw new UserError("cannot verify the live cell " + cell + ": "
+                    throw new UserError("cannot verify the live simulation " + cell + ": "
                             + directory.resolve(CellStore.FOLDER) + " has no result and journals for it" + cause);
                 }
                 if (grid.scenario(cell).keepsHistory()) {
@@ -78,8 +78,8 @@ public final class LiveVerification {
     /** Leaves out the results of the user's measures, so that those run again. */
     private void copyHistory(Cell cell, CellRecord record, String key, CellStore repetition) throws IOException {
         if (!record.hasHistoryIn(stored.history(key))) {
-            throw new UserError(
-                    "cannot verify the live cell " + cell + ": " + stored.history(key) + " is missing or damaged");
+            throw new UserError("cannot verify the live simulation " + cell + ": " + stored.history(key)
+                    + " is missing or damaged");
         }
         for (String name : HistoryWriter.FILES) {
             Path file = stored.history(key).resolve(name);
@@ -121,10 +121,10 @@ public final class LiveVerification {
         }
         return parts.isEmpty()
                 ? Optional.empty()
-                : Optional.of(String.join("; ", parts) + "; live cells are not run again");
+                : Optional.of(String.join("; ", parts) + "; live simulations are not run again");
     }
 
     private static String liveCells(int count) {
-        return count + (count == 1 ? " live cell" : " live cells");
+        return count + (count == 1 ? " live simulation" : " live simulations");
     }
 }

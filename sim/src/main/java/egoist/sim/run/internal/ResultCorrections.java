@@ -54,8 +54,9 @@ public final class ResultCorrections {
             }
         }
         if ((older || version.matches("0\\.1[34]\\..*")) && studiesRealOverlay(sweep.base())) {
-            reasons.add("'today' keeps links without a round trip, and its two-way rivals get an even k now;"
-                    + " versions up to 0.14 dropped those links, and could study two values of k");
+            reasons.add(
+                    "the row 'today' keeps links without a round trip, and the other policies with two-way links get an even k now;"
+                            + " versions up to 0.14 dropped those links, and could study two values of k");
         }
         if ((older || version.matches("0\\.1[345]\\..*")) && measuresOtherPairs(stored, sweep)) {
             reasons.add(

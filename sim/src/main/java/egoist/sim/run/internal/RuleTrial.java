@@ -50,8 +50,8 @@ public final class RuleTrial {
         for (int i = PROBLEMS - 1; i >= 0; i--) {
             Forwarding again = rule.forward(problems.get(i));
             if (!again.equals(answers.get(i))) {
-                throw new InvalidProgramException("the rule gave two answers to one problem, " + answers.get(i)
-                        + " and " + again + ": a rule must depend only on the problem");
+                throw new InvalidProgramException("the rule made two different decisions for one problem, "
+                        + answers.get(i) + " and " + again + ": a rule must depend only on the problem");
             }
         }
         return PROBLEMS / watch.seconds();

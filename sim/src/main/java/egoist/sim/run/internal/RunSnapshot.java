@@ -54,7 +54,7 @@ public final class RunSnapshot implements AutoCloseable {
             ResultFolder snapshot = new ResultFolder(copy);
             // A changed data file gives other keys, under which no cell is stored.
             if (snapshot.runs().size() < run.runs().size()) {
-                throw new UserError("its stored cells are missing, or its data files have changed");
+                throw new UserError("its stored simulations are missing, or its data files have changed");
             }
             return snapshot.runs().isEmpty() ? run : snapshot;
         } catch (UserError e) {

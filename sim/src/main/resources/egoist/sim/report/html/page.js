@@ -62,8 +62,8 @@ const halfOf = (row, key) => key === 'cost' ? row.half : row[key + 'Half'];
 
 /** What there is to say of a row, beside its policy. */
 function marksOf(row) {
-  return [row.verdict && [row.verdict, 'verdict of the answer: ' + row.verdict],
-    row.unconverged && ['↻' + row.unconverged, row.unconverged + ' of ' + row.seeds + ' cells were still rewiring at the end']]
+  return [row.verdict && [row.verdict, 'verdict in the ranking: ' + row.verdict],
+    row.unconverged && ['↻' + row.unconverged, row.unconverged + ' of ' + row.seeds + ' simulations were still rewiring at the end']]
     .filter(Boolean).map(([sign, title]) => make('span', { class: 'mark', title, 'aria-label': title }, sign));
 }
 
@@ -93,7 +93,7 @@ function showSummary() {
   const mode = data.modes.names.length > 1 && rows.length ? ' of mode ' + rows[0].at.mode : '';
   byId('summary-title').textContent = 'Summary' + mode;
   byId('summary').replaceChildren(make('table', {}, make('thead', {}, make('tr', {}, ...heads)), make('tbody', {}, ...body)));
-  byId('summary-note').textContent = (rows.some(row => row.unconverged) ? '↻ counts the cells that were still rewiring at the end. ' : '')
+  byId('summary-note').textContent = (rows.some(row => row.unconverged) ? '↻ counts the simulations that were still rewiring at the end. ' : '')
     + 'Means over the seeds ± half the 95 % confidence interval' + (used.some(([key]) => key === 'ratio') ? '; ratios are paired, seed by seed, in the same network.' : '.')
     + (wider(chosen.metric) ? ' For bandwidth, more is better.' : '');
   reach();
@@ -159,7 +159,7 @@ function showFrame() {
   byId('mode').textContent = meta.mode;
   byId('description').textContent = meta.description;
   byId('provenance').textContent = ['Egoist ' + meta.version, meta.commit && 'commit ' + meta.commit, meta.seed && 'seed ' + meta.seed, meta.churn,
-    data.runs + (data.runs === 1 ? ' cell' : ' cells')].filter(Boolean).join(' · ');
+    data.runs + (data.runs === 1 ? ' simulation' : ' simulations')].filter(Boolean).join(' · ');
   byId('command').textContent = meta.command;
   byId('command').parentElement.hidden = !meta.command;
   const entries = [['Scenario hash', meta.hash], ['Status', meta.status]];

@@ -59,7 +59,7 @@ class SweepMap {
     const fixed = Object.entries(map.held).map(([name, at]) => name + ' = ' + at);
     return {
       id: 'sweep', kind: 'heat', metric: setting.metric, n: 0, k: 0, title: map.title, label: map.label,
-      caption: 'One cell per point of the sweep; mean over the seeds.' + (fixed.length ? ' With ' + fixed.join(', ') + '.' : ''),
+      caption: 'One rectangle per point of the sweep; mean over the seeds.' + (fixed.length ? ' With ' + fixed.join(', ') + '.' : ''),
       xLabel: x, yLabel: y, columns: turned ? map.rows : map.columns, rows: turned ? map.columns : map.rows, categories: [],
       series: turned ? map.series.map(series => ({ ...series, x: series.y, y: series.x })) : map.series
     };

@@ -179,7 +179,7 @@ class LivePlanTest {
                 notes.get(1));
         assertEquals(List.of(), LiveNotes.limits(List.of(simulated, good)));
         assertEquals(
-                List.of("1 of 2 live cells is distorted; see late-timers-ms and delay-error in measures.csv"),
+                List.of("1 of 2 live simulations is distorted; see late-timers-ms and delay-error in measures.csv"),
                 Note.texts(LiveNotes.limits(List.of(simulated, good, bad))));
     }
 

@@ -42,7 +42,7 @@ class LiveCellTest {
             network: {latency: euclidean}
             """);
         String output = study.run(0, "--details");
-        assertTrue(output.contains("in the live cell, 99 % of the timers fired within"), output);
+        assertTrue(output.contains("in the live simulation, 99 % of the timers fired within"), output);
         assertTrue(Files.readString(study.results().resolve("report.html")).contains("of the timers fired within"));
         Study.awaitNoThreads();
         assertEquals(3, study.rows("timeseries.csv").size());
@@ -56,7 +56,7 @@ class LiveCellTest {
 
         assertTrue(study.run(0, "--dry-run").contains("1 of them finished"));
         output = study.verify(0);
-        assertTrue(output.contains("replayed 3 journals of 1 live cell"), output);
+        assertTrue(output.contains("replayed 3 journals of 1 live simulation"), output);
 
         claimOneMoreOutput(journals.get(1));
         output = study.verify(3);
@@ -78,7 +78,7 @@ class LiveCellTest {
         }
         assertTrue(study.run(0, "--shard", "1/1", "--dry-run").contains("0 of them finished"));
         String output = study.run(0, "--shard", "1/1");
-        assertTrue(output.contains("the node's code has changed, so 1 live cell runs again"), output);
+        assertTrue(output.contains("the node's code has changed, so 1 live simulation runs again"), output);
 
         output = Study.egoist(
                 0,

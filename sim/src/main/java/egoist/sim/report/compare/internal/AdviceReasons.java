@@ -150,7 +150,7 @@ final class AdviceReasons {
         return "'--set k=" + Math.min(largest / 2 * 2 + 2, row.treatment().peers() - 1) + "'";
     }
 
-    /** Names a row as the table does, and adds its k if its policy has several rows. */
+    /** Names a row in a sentence. A policy that has several rows is named with its k. */
     private String name(AdviceRow row) {
         if (advice.isRunning(row)) {
             return "the running policy";
@@ -159,6 +159,6 @@ final class AdviceReasons {
         boolean several = Stream.concat(advice.rivals().stream(), advice.running().stream())
                 .anyMatch(other ->
                         !other.equals(row) && other.treatment().policy().equals(policy));
-        return several ? row.name() : policy;
+        return row.equals(advice.today()) ? "the current overlay" : several ? row.name() : policy;
     }
 }

@@ -67,7 +67,9 @@ public final class AdviceText {
         List<String> notes = new ArrayList<>();
         JsonNode running = facts.path("running");
         if (facts.path("lacks_reverses").asBoolean(false)) {
-            notes.add((advice.today().missing() > 0 ? "today lacks paths" : "today has one-way links")
+            notes.add((advice.today().missing() > 0
+                            ? "the current overlay lacks paths"
+                            : "the current overlay has one-way links")
                     + ", because its links have no reverse; '--set today-links=both-ways' uses them both ways");
         }
         if (facts.path("unmeasured").asDouble(0) > MAX_UNMEASURED) {
@@ -119,20 +121,20 @@ public final class AdviceText {
         }
         return keep + "."
                 + (advice.today().missing() > 0
-                        ? " Today " + percent(advice.today().missing())
+                        ? " In the current overlay, " + percent(advice.today().missing())
                                 + " of the pairs have no path, but no policy that can be deployed connects more."
                         : "");
     }
 
     private String gain(AdviceRow row) {
-        return row.lengthAgainst(advice.today()) + " paths than today";
+        return row.lengthAgainst(advice.today()) + " paths than the current overlay";
     }
 
     private String missing(AdviceRow row) {
         return advice.today().missing() == 0 && row.missing() == 0
                 ? ""
                 : ", and " + percent(row.missing()) + " of the pairs have no path, against "
-                        + percent(advice.today().missing()) + " today";
+                        + percent(advice.today().missing()) + " in the current overlay";
     }
 
     /** Returns the command that deploys the advised policy; empty if the overlay should keep what it runs. */

@@ -37,7 +37,7 @@ record ValueNotes(Answer answer) {
     /** The results do not show why a path is missing, so this note gives no cause. */
     private Optional<Note> noPath() {
         Remedy remedy = ResultColumn.UNREACHABLE_SHARE.isCalled(answer.outcome().name())
-                ? Remedy.inWords("that is what this answer compares")
+                ? Remedy.inWords("that is what this ranking compares")
                 : answer.question()
                         .changeTo(ResultColumn.UNREACHABLE_SHARE.name())
                         .followedBy(" to compare how many");
@@ -82,7 +82,7 @@ record ValueNotes(Answer answer) {
     private Optional<Note> incomplete() {
         String start = "not ranked, because some seeds have no value: ";
         return note(NoteKind.UNRANKED, entry -> entry.verdict() == Verdict.INCOMPLETE, start, "")
-                .map(note -> note.advising("run any missing cells, or compare by a measure that all seeds have"));
+                .map(note -> note.advising("run any missing simulations, or compare by a measure that all seeds have"));
     }
 
     private Optional<Note> unclearShortfall() {

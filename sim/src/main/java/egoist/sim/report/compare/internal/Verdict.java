@@ -19,7 +19,7 @@ public enum Verdict {
     DELIVERS_LESS("delivers less", "so much less than another %s that this may explain its result, so it cannot win"),
     INCOMPLETE(
             "incomplete",
-            "some seeds have no value, as when a cell failed, a message never got so far or the measure does not apply, so it cannot win"),
+            "some seeds have no value, as when a simulation failed, a message never got so far or the measure does not apply, so it cannot win"),
     BOUND("bound", "links to all peers whatever k is, so it does not compete, and none has better paths"),
     REFERENCE("reference", "links to all peers whatever k is, so it does not compete, but it can be beaten"),
     /** No test is possible, because the treatment has no value or no rival. */

@@ -163,7 +163,7 @@ public final class ObservationTable {
         if (!status.equals("complete")) {
             limits.add(NoteKind.MISSING_RESULTS.note((!status.equals("partial")
                             ? "the run did not finish"
-                            : onlyMeasures ? "a measure failed" : "some cells of the run failed")
+                            : onlyMeasures ? "a measure failed" : "some simulations of the run failed")
                     + ", so results are missing" + StoredFailures.explain(manifest)));
         } else if (!shard.isEmpty()) {
             limits.add(NoteKind.MISSING_RESULTS.note(

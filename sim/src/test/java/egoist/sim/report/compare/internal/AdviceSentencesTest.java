@@ -28,10 +28,11 @@ import tools.jackson.databind.json.JsonMapper;
 class AdviceSentencesTest {
     private static final List<String> POLICIES = List.of("balanced-best-response", "near", "far", "wide");
     private static final String RUNNING = "the running policy";
+    private static final String CURRENT = "the current overlay";
 
     private static final Pattern PERCENTAGE = Pattern.compile("(under )?(\\d+(?:\\.\\d)?) %");
-    private static final Pattern COMPARISON =
-            Pattern.compile(" (shorter|longer) (?:paths )?than (?:those of )?(" + RUNNING + "|[a-z-]+)");
+    private static final Pattern COMPARISON = Pattern.compile(
+            " (shorter|longer) (?:paths )?than (?:those of )?(" + RUNNING + "|" + CURRENT + "|[a-z-]+)");
     private static final Pattern REMEDY =
             Pattern.compile("'--set (seeds|k)=\\d+'|'--set policies=|again when the overlay has settled");
 
@@ -93,7 +94,7 @@ class AdviceSentencesTest {
         Advice advice = new Advice(
                 row("today", 1000, 0, 0, 4, ""), Optional.empty(), true, List.of(row("near", 999.9, 0, 0, 4, "")));
         String said = String.join(" ", new AdviceReasons(advice, List.of()).sentences());
-        assertTrue(said.contains("its paths are under 0.1 % shorter than those of today"), said);
+        assertTrue(said.contains("its paths are under 0.1 % shorter than those of the current overlay"), said);
     }
 
     private static Map<String, Shown> table(AdviceText text) {
@@ -106,7 +107,7 @@ class AdviceSentencesTest {
                 cells.add(1, "0");
             }
             rows.put(
-                    policy.equals("mine") ? RUNNING : policy,
+                    policy.equals("mine") ? RUNNING : policy.equals("today") ? CURRENT : policy,
                     new Shown(
                             Double.parseDouble(cells.get(0)),
                             Double.parseDouble(cells.get(1)),
@@ -141,7 +142,7 @@ class AdviceSentencesTest {
                                 said,
                                 share.group(1) == null ? 0.07 : 0.12,
                                 which);
-                        if (comparison.group(2).equals("today") && share.group(1) == null) {
+                        if (comparison.group(2).equals(CURRENT) && share.group(1) == null) {
                             assertEquals(row.change, said, 1e-9, which);
                         }
                         baselines.add(comparison.group(2));
@@ -151,7 +152,7 @@ class AdviceSentencesTest {
                 }
             }
         }
-        assertTrue(baselines.containsAll(List.of("today", RUNNING, "balanced-best-response")), baselines.toString());
+        assertTrue(baselines.containsAll(List.of(CURRENT, RUNNING, "balanced-best-response")), baselines.toString());
     }
 
     @Test

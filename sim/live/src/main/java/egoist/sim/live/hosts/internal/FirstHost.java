@@ -83,8 +83,8 @@ final class FirstHost implements Hosts.First {
             return follow(own, cell, watcher);
         } catch (LostHostException e) {
             lost = e;
-            throw new LostHostException(
-                    e.getMessage() + "; finished cells are kept, and the same command on all hosts resumes the run");
+            throw new LostHostException(e.getMessage()
+                    + "; finished simulations are kept, and the same command on all hosts resumes the run");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return null;

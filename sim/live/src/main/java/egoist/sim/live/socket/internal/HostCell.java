@@ -135,7 +135,7 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
                 timetable.reported(report, now);
                 if (!reports.offer(report)) {
                     throw new RefusalException(
-                            "measuring the samples takes longer than the cell runs; lengthen 'sample' and 'path-check'");
+                            "measuring the samples takes longer than the simulation runs; lengthen 'sample' and 'path-check'");
                 }
             }
         } catch (InterruptedException e) {
