@@ -32,7 +32,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "n1.example:61224", job: "egoist"}
             exp_annotations:
-              summary: "n1.example:61224: the thread of the peer does not go round"
+              summary: "n1.example:61224: the node's event loop is stuck"
   - interval: 1m
     input_series:
       - series: 'egoist_turn_age_seconds{instance="n1.example:61224",job="egoist"}'
@@ -70,7 +70,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "n1.example:61224", job: "egoist"}
             exp_annotations:
-              summary: "n1.example:61224: no path of the overlay leads to 2 living members"
+              summary: "n1.example:61224: no path of the overlay leads to 2 live members"
   - interval: 1m
     input_series:
       - series: 'egoist_members_unreachable{instance="n1.example:61224",job="egoist"}'
@@ -145,7 +145,7 @@ tests:
         exp_alerts:
           - exp_labels: {reason: "accept-failed", instance: "n1.example:61224", job: "egoist"}
             exp_annotations:
-              summary: "n1.example:61224 lacks descriptors, threads or room on its disk: accept-failed"
+              summary: "n1.example:61224 lacks file descriptors, threads or disk space: accept-failed"
   - interval: 1m
     input_series:
       - series: 'egoist_rejected_total{reason="accept-failed",instance="n1.example:61224",job="egoist"}'
@@ -191,7 +191,7 @@ tests:
         exp_alerts:
           - exp_labels: {reason: "peer-failed", instance: "n1.example:61224", job: "egoist"}
             exp_annotations:
-              summary: "n1.example:61224 met an error of its own and went on; its log says which: peer-failed"
+              summary: "n1.example:61224 had an internal error and kept running; see its log: peer-failed"
   - interval: 1m
     input_series:
       - series: 'egoist_rejected_total{reason="peer-failed",instance="n1.example:61224",job="egoist"}'
@@ -212,7 +212,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "n1.example:61224", job: "egoist"}
             exp_annotations:
-              summary: "n1.example:61224 changes its wiring nearly every epoch"
+              summary: "n1.example:61224 changes its links nearly every epoch"
   - interval: 1m
     input_series:
       - series: 'egoist_rewires_total{result="changed",instance="n1.example:61224",job="egoist"}'
@@ -260,7 +260,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "n1.example:61224", job: "egoist"}
             exp_annotations:
-              summary: "n1.example:61224: the certificate ends in less than thirty days"
+              summary: "n1.example:61224: the certificate expires in less than thirty days"
   - interval: 1m
     input_series:
       - series: 'egoist_certificate_expiry_seconds{instance="n1.example:61224",job="egoist"}'

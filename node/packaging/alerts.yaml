@@ -12,7 +12,7 @@ groups:
         expr: egoist_turn_age_seconds > 5
         for: 1m
         annotations:
-          summary: "{{ $labels.instance }}: the thread of the peer does not go round"
+          summary: "{{ $labels.instance }}: the node's event loop is stuck"
       - alert: EgoistNodeNotReady
         expr: egoist_ready == 0
         for: 5m
@@ -23,7 +23,7 @@ groups:
         expr: egoist_members_unreachable > 0 unless on (job, instance) egoist_bootstrap == 1
         for: 3m
         annotations:
-          summary: "{{ $labels.instance }}: no path of the overlay leads to {{ $value }} living members"
+          summary: "{{ $labels.instance }}: no path of the overlay leads to {{ $value }} live members"
       # Each side of a split loses the other. A member that leaves in an orderly way is not lost.
       - alert: EgoistMembersLost
         expr: egoist_members_lost > 0
@@ -54,7 +54,7 @@ groups:
       - alert: EgoistScarcity
         expr: increase(egoist_rejected_total{reason=~"accept-failed|file|no-thread"}[10m]) > 0
         annotations:
-          summary: "{{ $labels.instance }} lacks descriptors, threads or room on its disk: {{ $labels.reason }}"
+          summary: "{{ $labels.instance }} lacks file descriptors, threads or disk space: {{ $labels.reason }}"
       - alert: EgoistDescriptorsRunOut
         expr: process_open_fds > 0.9 * process_max_fds and on (job, instance) egoist_ready
         for: 5m
@@ -63,7 +63,7 @@ groups:
       - alert: EgoistInternalError
         expr: increase(egoist_rejected_total{reason=~"peer-failed|thread-failed"}[10m]) > 0
         annotations:
-          summary: "{{ $labels.instance }} met an error of its own and went on; its log says which: {{ $labels.reason }}"
+          summary: "{{ $labels.instance }} had an internal error and kept running; see its log: {{ $labels.reason }}"
       - alert: EgoistWiringFlaps
         expr: >-
           rate(egoist_rewires_total{result="changed"}[30m])
@@ -71,7 +71,7 @@ groups:
           and ignoring (result) increase(egoist_rewires_total{result="changed"}[30m]) > 5
         for: 30m
         annotations:
-          summary: "{{ $labels.instance }} changes its wiring nearly every epoch"
+          summary: "{{ $labels.instance }} changes its links nearly every epoch"
       # The formula leaves out the probes of the metric bandwidth, which have their own budget.
       - alert: EgoistTrafficAboveFormula
         expr: >-
@@ -84,9 +84,9 @@ groups:
         expr: egoist_certificate_expiry_seconds < 30 * 86400
         for: 1h
         annotations:
-          summary: "{{ $labels.instance }}: the certificate ends in less than thirty days"
+          summary: "{{ $labels.instance }}: the certificate expires in less than thirty days"
       - alert: EgoistProblem
-        # A rule may name a member that has yet to join, and messages have the next alert.
+        # A setting such as expose may name a member that has yet to join, and messages have the next alert.
         expr: egoist_problems{cause!~"rule|messages"} > 0
         for: 5m
         annotations:

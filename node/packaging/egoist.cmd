@@ -73,8 +73,8 @@ echo Egoist: overlays in which every peer chooses its own neighbours.
 echo.
 echo   egoist sim run two-thousand    compare policies among 2,000 simulated peers
 echo   egoist sim list policies       list the policies that can be compared
-echo   egoist node dev                run a trial overlay of five nodes here
-echo   egoist node invite --for NAME  found an overlay, and invite another machine
+echo   egoist node dev                run a local test overlay of five nodes
+echo   egoist node invite --for NAME  create an overlay, and invite another machine
 echo.
 echo Improve a running overlay (try 'egoist node dev --nodes 12 --policy k-random'):
 echo   egoist sim what-if             find the policy that would shorten its paths

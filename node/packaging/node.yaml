@@ -2,7 +2,7 @@
 # checks this file. Flags override environment variables, which override this file.
 name: n1
 listen: 0.0.0.0:61223
-# A node behind NAT needs no setting: it detects that it is hidden. 'hidden: true' or 'hidden: false' overrides the detection.
+# A node detects by itself whether it is behind a NAT or firewall. 'hidden: true' or 'hidden: false' overrides the detection.
 overlay:
   name: egoist
   bootstrap: 192.0.2.10:61223, 192.0.2.11:61223
@@ -13,7 +13,7 @@ metric: delay
 protocol:
   epoch: 60s
   repair: immediate
-# Nodes that it never links to or routes over, and biases on the costs of links. SIGHUP reloads them, like 'log' and the rules below.
+# Nodes that it never links to or routes over, and biases on the costs of links. SIGHUP reloads them, like 'log', 'expose' and 'forward'.
 # links:
 #   exclude: n7, 2778a83c
 #   bias: n3=+20ms, n5=x1.5
@@ -31,7 +31,7 @@ protocol:
 #   - 5353/udp -> n2:53
 #   - /run/egoist/db.sock mode=660 -> n2:5432
 # relay: all                              # for whom this node relays: all, no, or names
-# Topics that programs on this machine may subscribe to, and the members whose messages they get. Publishing needs no rule.
+# Topics that programs on this machine may subscribe to, and the members whose messages they get. Publishing needs no setting.
 # topics:
 #   - news from n2 n3
 #   - metrics from all
@@ -41,7 +41,7 @@ protocol:
 log:
   level: info
   access: true # one line for each stream to a service of this node
-# By what members are known: one secret that all share, made on one machine and copied to the others. The user 'egoist' must be able to
+# How members prove their membership: one secret that all share, made on one machine and copied to the others. The user 'egoist' must be able to
 # read it: chgrp egoist /etc/egoist/overlay.key; chmod 640 /etc/egoist/overlay.key
 security:
   overlay-key-file: overlay.key

@@ -116,8 +116,8 @@ start laptop "forward: 2222 -> nas:22"
 start nas "expose: 22 to all"
 
 for name in laptop nas; do
-  await grep -q 'cannot dial this node' "$name.log"
-  within 10 "$name found itself hidden" "$(logged_at "$name" 'listening on')" "$(logged_at "$name" 'cannot dial this node')"
+  await grep -q 'cannot connect to this node' "$name.log"
+  within 10 "$name found itself hidden" "$(logged_at "$name" 'listening on')" "$(logged_at "$name" 'cannot connect to this node')"
 done
 await reaches vps1 nas 'calls back'
 await reports laptop v1/members '"name":"nas"[^}]*"hidden":true'

@@ -135,7 +135,7 @@ await on far curl -sf http://127.0.0.1:61224/healthz
 start nas "expose: 53/udp to all, 5201 to laptop, 5201/udp to laptop, 51820/udp to laptop"
 start laptop "forward: 5353/udp -> nas:53, 5201 -> nas:5201, 5201/udp -> nas:5201, 51820/udp -> nas:51820" "relay: nobody"
 for name in laptop nas; do
-  [ "$case" = figures ] || await grep -q 'cannot dial this node' "$name.log"
+  [ "$case" = figures ] || await grep -q 'cannot connect to this node' "$name.log"
   await on "$name" curl -sf http://127.0.0.1:61224/readyz
 done
 

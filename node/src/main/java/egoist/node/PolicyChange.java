@@ -71,7 +71,7 @@ final class PolicyChange {
             // A built-in policy must still be able to replace a program.
             if (earlier.policy().equals(recipe.policy()) || (earlier.own() != null && recipe.own() != null)) {
                 return CompletableFuture.failedFuture(
-                        new IllegalArgumentException(recipe.policy() + " is not tried while an earlier trial of "
+                        new IllegalArgumentException(recipe.policy() + " is not tried while an earlier test run of "
                                 + earlier.policy() + " still runs; a restart ends that"));
             }
         }
@@ -126,7 +126,7 @@ final class PolicyChange {
         FutureTask<?> choice =
                 new FutureTask<>(() -> Decision.of(policy, problem).nextMemory(policy, problem));
         CountDownLatch returned = new CountDownLatch(1);
-        String source = "trial of " + recipe.policy();
+        String source = "test run of " + recipe.policy();
         synchronized (this) {
             boolean begun = threads.begin("trial", () -> {
                 choice.run();

@@ -115,7 +115,7 @@ class HiddenMembersTest {
         });
         await("the failure", () -> !laptop.streams().failures().isEmpty());
         assertEquals(
-                List.of("unreachable: n1 and n2 are hidden; set relay: all on an open member"),
+                List.of("unreachable: n1 and n2 are behind a NAT or firewall; set relay: all on a reachable member"),
                 laptop.streams().failures());
 
         vps.streams().follow(rules("", "", "all"));

@@ -46,7 +46,7 @@ class MessageLossTest {
             assertEquals(
                     1,
                     overlay.log.stream()
-                            .filter(line -> line.contains("no partner has confirmed"))
+                            .filter(line -> line.contains("no neighbour has confirmed"))
                             .count());
 
             Node again = overlay.openMember(1);

@@ -51,7 +51,7 @@ class QuickStartTest {
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertTrue(process.waitFor(30, TimeUnit.SECONDS), said);
         assertEquals(1, process.exitValue(), said);
-        assertTrue(said.contains("the trial run failed"), said);
+        assertTrue(said.contains("the test run failed"), said);
         assertTrue(Files.notExists(archive));
         try (var left = Files.list(temporary)) {
             assertEquals(List.of(), left.toList());

@@ -317,7 +317,7 @@ class ScriptPolicyTest {
                             .contains(node.status().name() + " has refused a link"));
             Files.createFile(folder.resolve("raise"));
             overlay.await(
-                    "a warning", Await.DEADLINE, () -> node.policyWarning().contains("rule for in-links failed"));
+                    "a warning", Await.DEADLINE, () -> node.policyWarning().contains("check of incoming links failed"));
             overlay.await(
                     "a link by the limit",
                     Await.DEADLINE,

@@ -125,7 +125,7 @@ class TalkingNodesTest {
             overlay.await(
                     "a warning",
                     Await.DEADLINE,
-                    () -> open.policyWarning().matches(".*receive failed .*on a letter from (?!peer ).*out of ideas"));
+                    () -> open.policyWarning().matches(".*receive failed .*on a message from (?!peer ).*out of ideas"));
             heard.clear();
             inReceive = () -> {};
             overlay.await(

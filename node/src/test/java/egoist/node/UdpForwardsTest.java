@@ -171,7 +171,7 @@ class UdpForwardsTest {
             Node laptop = hidden.member(2);
             hidden.member(3).streams().follow(StreamOverlay.rules("53/udp=" + echo.port() + " to all", "", "nobody"));
             laptop.streams().follow(StreamOverlay.rules("", port + "/udp -> n3:53", "nobody"));
-            String advice = "unreachable: n2 and n3 are hidden; set relay: all on an open member";
+            String advice = "unreachable: n2 and n3 are behind a NAT or firewall; set relay: all on a reachable member";
             Await.until(
                     advice,
                     () -> !UdpEcho.echoes(client, port, new byte[1])

@@ -74,7 +74,8 @@ public final class CaRenewCommand implements Callable<Integer> {
     @Option(
             names = "--public-key",
             paramLabel = "HEX",
-            description = "The member's public key, from 'identity show' (default: the key on record for its name).")
+            description =
+                    "The member's public key, from 'identity show' (default: the key that the authority knows for its name).")
     private @Nullable String publicKey;
 
     @Option(
@@ -177,7 +178,7 @@ public final class CaRenewCommand implements Callable<Integer> {
                                             .toList())
                             .map(near -> " (did you mean '" + near + "'?)")
                             .orElse("");
-            throw new UserError(keys.size() + " keys are on record for " + name + hint
+            throw new UserError("the authority knows " + keys.size() + " keys for " + name + hint
                     + ": add --public-key with the key that 'egoist node identity show' prints on that machine");
         }
         // Renewing a revoked key fails with the reason for its revocation.

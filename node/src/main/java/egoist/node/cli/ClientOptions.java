@@ -126,7 +126,7 @@ final class ClientOptions {
             return Optional.empty();
         }
         if (trials.size() > 1) {
-            throw new UserError("this folder has several trial overlays, so add one of:"
+            throw new UserError("'egoist node dev' runs several overlays in this folder, so add one of:"
                     + trials.stream()
                             .map(trial -> "\n  --api " + trial.address())
                             .collect(Collectors.joining()));

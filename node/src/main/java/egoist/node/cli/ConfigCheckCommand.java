@@ -36,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Internal
 @Command(
         name = "check",
-        description = "Validates the configuration without starting a node, and prints the access rules.",
+        description = "Validates the configuration without starting a node, and prints who may reach what.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node config check -c node.yaml", "  EGOIST_K=8 egoist node config check"})

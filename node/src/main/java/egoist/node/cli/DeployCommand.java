@@ -90,7 +90,9 @@ final class DeployCommand implements Callable<Integer> {
             description = "Change nothing; wait for the members again, and report the mean path cost before and now.")
     private boolean check;
 
-    @Option(names = "--force", description = "Also deploy a choice that may leave hidden members without links.")
+    @Option(
+            names = "--force",
+            description = "Also deploy a choice that may leave members behind a NAT or firewall without links.")
     private boolean force;
 
     @Option(
@@ -108,7 +110,7 @@ final class DeployCommand implements Callable<Integer> {
         Map<String, String> choice = choice();
         TrialFolder trial = trialOption.unlessReal(options, authority);
         if (trial != null) {
-            trial.api().ifPresent(api -> say("the trial overlay at " + api));
+            trial.api().ifPresent(api -> say("the overlay of 'egoist node dev' at " + api));
         }
         Path file = trial != null ? trial.path().resolve(ConfigSource.DEFAULT_FILE) : NodeSetup.file(options);
         NodeConfig config = trial != null
@@ -221,7 +223,7 @@ final class DeployCommand implements Callable<Integer> {
     private Deployment sign(LocalAuthority local, DeploymentPlan plan, Path data) throws IOException {
         String danger = force ? null : plan.danger().orElse(null);
         if (danger != null) {
-            throw new UserError("this may leave hidden members without links: " + danger + ". Choose "
+            throw new UserError("this may leave members behind a NAT or firewall without links: " + danger + ". Choose "
                     + DegreeNotes.RECOMMENDED_POLICY + ", or add --force");
         }
         DegreeNotes.of(plan.recipe()).forEach(note -> say("note: " + note));

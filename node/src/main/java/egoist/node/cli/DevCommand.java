@@ -56,7 +56,7 @@ import picocli.CommandLine.Spec;
 @Internal
 @Command(
         name = "dev",
-        description = "Runs a trial overlay in one process: a bootstrap node and several nodes on the loopback"
+        description = "Runs a local test overlay in one process: a bootstrap node and several nodes on the loopback"
                 + " interface, with emulated delays between them. Prints the address of the live map. In the"
                 + " folder where it was started, 'egoist node deploy' changes its policy.",
         subcommands = {DevNodeCommand.Crash.class, DevNodeCommand.Revive.class},
@@ -101,7 +101,7 @@ public final class DevCommand implements Callable<Integer> {
             names = "--epoch",
             paramLabel = "DURATION",
             defaultValue = "10s",
-            description = "Time between rewiring decisions (default: ${DEFAULT-VALUE}).")
+            description = "How often each node chooses its links (default: ${DEFAULT-VALUE}).")
     private String epoch;
 
     @Option(

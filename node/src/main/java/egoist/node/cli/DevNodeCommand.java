@@ -30,7 +30,7 @@ abstract class DevNodeCommand implements Callable<Integer> {
     @Mixin
     private TrialOption option;
 
-    @Parameters(paramLabel = "NODE", arity = "1..*", description = "Name of a trial node, such as n3.")
+    @Parameters(paramLabel = "NODE", arity = "1..*", description = "Name of a node of 'egoist node dev', such as n3.")
     private List<String> names;
 
     /** Whether the nodes are to run. */
@@ -42,7 +42,8 @@ abstract class DevNodeCommand implements Callable<Integer> {
 
     @Command(
             name = "crash",
-            description = "Stops trial nodes without notice, so that the map shows how the others heal the overlay.",
+            description =
+                    "Stops nodes of 'egoist node dev' without notice, so that the map shows how the others heal the overlay.",
             mixinStandardHelpOptions = true,
             footerHeading = "%nExamples:%n",
             footer = "  egoist node dev crash n3")
@@ -54,7 +55,7 @@ abstract class DevNodeCommand implements Callable<Integer> {
 
     @Command(
             name = "revive",
-            description = "Starts crashed trial nodes again. They follow the latest deployment.",
+            description = "Starts crashed nodes of 'egoist node dev' again. They follow the latest deployment.",
             mixinStandardHelpOptions = true,
             footerHeading = "%nExamples:%n",
             footer = "  egoist node dev revive n3")
@@ -97,7 +98,8 @@ abstract class DevNodeCommand implements Callable<Integer> {
                 .toList();
         for (String name : names) {
             if (!known.contains(name)) {
-                throw new UserError("there is no trial node '" + name + "'; the nodes are n1 to n" + known.size());
+                throw new UserError("the overlay of 'egoist node dev' has no node '" + name + "'; the nodes are n1 to n"
+                        + known.size());
             }
             if (!running && name.equals(TrialFolder.FIRST_NODE)) {
                 throw new UserError(name + " serves the map and the commands, so nothing could show its crash."

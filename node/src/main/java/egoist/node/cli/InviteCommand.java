@@ -57,7 +57,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "invite",
         description = "Prints a token with which another machine can 'join'. The token is a lasting secret. If there is"
-                + " no node.yaml (or file given with -c), first founds an overlay: writes that file with the settings on"
+                + " no node.yaml (or file given with -c), first creates an overlay: writes that file with the settings on"
                 + " the command line, creates the secrets, and starts the node in the background.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -83,7 +83,7 @@ final class InviteCommand implements Callable<Integer> {
             names = "--ca",
             paramLabel = "DIRECTORY",
             description = "With --for: the directory of the certificate authority (default: ca beside node.yaml)."
-                    + " Founding an overlay creates the authority if there is none.")
+                    + " A new overlay gets a new authority if there is none.")
     private @Nullable Path authorityDirectory;
 
     @Option(
@@ -107,7 +107,7 @@ final class InviteCommand implements Callable<Integer> {
             description = "With --for: file with the authority's password (default: ca.password beside ca.p12).")
     private @Nullable Path authorityPasswordFile;
 
-    @Option(names = "--no-start", description = "When founding, only write the files.")
+    @Option(names = "--no-start", description = "When creating an overlay, only write the files.")
     private boolean noStart;
 
     @Option(names = "--yes", description = "With --for: replace a member that is online without asking.")
@@ -116,7 +116,7 @@ final class InviteCommand implements Callable<Integer> {
     @Option(
             names = "--replace-founder",
             description =
-                    "When founding again with an existing authority: revoke the member that has this machine's name.")
+                    "When creating the overlay again with an existing authority: revoke the member that has this machine's name.")
     private boolean replaceFounder;
 
     /** The invited member, if the token holds a certificate. */
@@ -219,7 +219,7 @@ final class InviteCommand implements Callable<Integer> {
             if (!noStart) {
                 setup.start(config);
             }
-            err().println("founded overlay " + config.overlay() + " as " + config.name() + "; other machines must reach"
+            err().println("created overlay " + config.overlay() + " as " + config.name() + "; other machines must reach"
                     + " its TCP and UDP port " + config.listen().port());
             Terminal.say(
                     err(),
@@ -264,9 +264,10 @@ final class InviteCommand implements Callable<Integer> {
                         .anyMatch(first -> NameMatching.same(Identity.nameIn(first), given.name()));
         boolean replaces = replaceFounder || (namesFounder && authorityDirectory == null);
         if (!replaces && !folder.unrevoked(given.name()).isEmpty()) {
-            throw new UserError("there is no " + NodeSetup.file(options) + ", so this command would found the overlay"
-                    + " again, and revoke its member " + given.name() + ". To invite a machine, name the founder's"
-                    + " configuration with -c. If " + given.name() + " is lost, add --replace-founder");
+            throw new UserError("there is no " + NodeSetup.file(options) + ", so this command would create the overlay"
+                    + " again, and revoke its member " + given.name()
+                    + ". To invite a machine, give -c the configuration"
+                    + " of the node that created the overlay. If " + given.name() + " is lost, add --replace-founder");
         }
         folder.holders(given.name())
                 .forEach(id -> err().println("this machine replaces the earlier " + given.name() + " (" + id
@@ -308,7 +309,7 @@ final class InviteCommand implements Callable<Integer> {
                 .filter(key -> !key.matches(LOCATING) && (configured || !key.matches(TokenLinks.KEYS)))
                 .findFirst()
                 .ifPresent(key -> {
-                    throw new UserError("--" + key + " applies only when founding an overlay, and this one exists. "
+                    throw new UserError("--" + key + " applies only when creating an overlay, and this one exists. "
                             + (key.equals("name")
                                     ? "Name the invited member with --for or, if the overlay has a shared key, with 'join --name'"
                                     : key.matches(TokenLinks.KEYS)

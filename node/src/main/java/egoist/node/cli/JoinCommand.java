@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
         description =
                 "Joins an overlay with a token from 'invite', which it reads from standard input. Writes node.yaml"
                         + " (or the file given with -c) with the settings on the command line, writes the secrets beside it,"
-                        + " and starts the node in the background, or through its service. An existing node.yaml keeps its rules and comments,"
+                        + " and starts the node in the background, or through its service. An existing node.yaml keeps its comments and settings such as expose,"
                         + " and its node is restarted. The node gets the inviter's policy, k, metric and protocol settings,"
                         + " except those that its own flags or file set.",
         mixinStandardHelpOptions = true,

@@ -84,8 +84,8 @@ public final class NodeCommand implements Runnable {
     private static final String INTRODUCTION = """
         egoist node runs a node of an overlay, or queries a running node.
 
-          egoist node dev              runs a trial overlay of five nodes here
-          egoist node invite           founds an overlay, and prints a token for others
+          egoist node dev              runs a local test overlay of five nodes
+          egoist node invite           creates an overlay, and prints a join token
           egoist node join             joins an overlay with that token
           egoist node service install  starts this folder's node now and at every boot
           egoist node status           shows the state of the node on this machine
@@ -96,8 +96,8 @@ public final class NodeCommand implements Runnable {
 
     private static final String OVERVIEW = """
         Set up an overlay:
-          dev           Run a trial overlay on this machine; crash and revive nodes.
-          invite        Found an overlay, or print a token for another machine.
+          dev           Run a test overlay on this machine; crash and revive nodes.
+          invite        Create an overlay, or print a token for another machine.
           join          Join an overlay with a token.
           remove        End a member's access everywhere.
           deploy        Change all members' policy and k; see 'egoist sim what-if'.

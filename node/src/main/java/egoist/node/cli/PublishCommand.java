@@ -30,7 +30,8 @@ import picocli.CommandLine.Parameters;
             "A publisher that is too fast is slowed. The command ends when the node has accepted the input."
         },
         mixinStandardHelpOptions = true,
-        exitCodeList = NodeExitCodes.MISSED + ":the node has accepted the input, but no partner has confirmed it",
+        exitCodeList =
+                NodeExitCodes.MISSED + ":the node has accepted the input, but no neighbour has confirmed receiving it",
         footerHeading = "%nExamples:%n",
         footer = {
             "  egoist node publish news hello",

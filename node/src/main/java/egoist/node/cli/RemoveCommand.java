@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "remove",
         description = "Removes a member from the whole overlay. Run it where the certificate authority is: it signs a"
-                + " revocation list, which spreads to all members, and reports which of them have confirmed it."
+                + " revocation list, which spreads to all members, and reports which of them have received it."
                 + " Messages that only the removed member holds are lost, and subscribers get a gap in their place.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -66,7 +66,9 @@ final class RemoveCommand implements Callable<Integer> {
     @Option(names = "--check", description = "Remove nobody; send the current list again, and report who has it.")
     private boolean check;
 
-    @Option(names = "--force", description = "Also remove this machine's own node, or a name that is not on record.")
+    @Option(
+            names = "--force",
+            description = "Also remove this machine's own node, or a name that the authority does not know.")
     private boolean force;
 
     @Option(
@@ -74,7 +76,8 @@ final class RemoveCommand implements Callable<Integer> {
             paramLabel = "SECONDS",
             converter = Seconds.AsInt.class,
             defaultValue = "20",
-            description = "How long to wait for running members to confirm (default: ${DEFAULT-VALUE}).")
+            description =
+                    "How long to wait for running members to confirm that they have the list (default: ${DEFAULT-VALUE}).")
     private int waitSeconds;
 
     @Mixin
@@ -125,8 +128,8 @@ final class RemoveCommand implements Callable<Integer> {
             revoked = folder.revoked();
             if (name != null) {
                 String ids = holders.stream().map(GlobalId::toString).collect(Collectors.joining(", "));
-                out().println("removed " + name + " (" + (ids.isEmpty() ? "no valid certificate was on record" : ids)
-                        + ")");
+                out().println("removed " + name + " ("
+                        + (ids.isEmpty() ? "the authority knew no valid certificate" : ids) + ")");
                 out().println("messages that only " + name
                         + " holds are lost; subscribers that may have missed any get a gap");
                 local.noteOtherAuthorities(out());
@@ -149,8 +152,9 @@ final class RemoveCommand implements Callable<Integer> {
             checkUnknown(member, folder);
         }
         if (!force && local.isOwnName(member, folder)) {
-            throw new UserError(member + " is this machine's own node. Members that know no other open member would be"
-                    + " cut off without it. Add --force to remove it; the authority keeps working");
+            throw new UserError(
+                    member + " is this machine's own node. Members that know no other reachable member would be"
+                            + " cut off without it. Add --force to remove it; the authority keeps working");
         }
         return folder.remove(member);
     }
@@ -158,7 +162,7 @@ final class RemoveCommand implements Callable<Integer> {
     /** Refuses a word that is no known name. Even with --force, an id would revoke nobody and still report success. */
     private void checkUnknown(String word, AuthorityFolder folder) {
         List<X509Certificate> known = folder.certificates();
-        String unknown = "no certificate for '" + word + "' is on record";
+        String unknown = "the authority knows no certificate for '" + word + "'";
         if (!force || word.length() >= NameMatching.SAFE_DIGITS) {
             for (X509Certificate one : known) {
                 if (NameMatching.isPrefix(word, Identity.idIn(one).toString())) {
@@ -202,7 +206,7 @@ final class RemoveCommand implements Callable<Integer> {
         } else if (result.confirmed().isEmpty()) {
             throw new UserError(
                     NodeExitCodes.UNREACHABLE,
-                    "the list is signed, but no member has confirmed it. Send it again with 'egoist node remove --check"
+                    "the list is signed, but no member has confirmed receiving it. Send it again with 'egoist node remove --check"
                             + " --overlay.bootstrap ADDRESS', where ADDRESS is that of a running member");
         }
         return ExitCodes.OK;

@@ -178,7 +178,7 @@ public final class StatusCommand extends Reading {
                 : "";
         line(
                 out,
-                "wiring",
+                "policy",
                 status.path("policyEntry").asString(status.path("policy").asString()) + " on "
                         + status.path("metric").asString() + ", k "
                         + status.path("k").asInt() + direction + ", every "
@@ -189,8 +189,8 @@ public final class StatusCommand extends Reading {
                 out,
                 "links",
                 status.path("outLinks").asInt() + " out, "
-                        + status.path("inLinks").asInt() + " in, "
-                        + Messages.count(status.path("counts").path("rewirings").asLong(), "rewiring"));
+                        + status.path("inLinks").asInt() + " in, changed "
+                        + Messages.count(status.path("counts").path("rewirings").asLong(), "time"));
         int slower = status.path("doubtedLinks").asInt(0);
         if (slower > 0) {
             line(out, "probes", "found " + slower + " of the other nodes' links slower than announced");

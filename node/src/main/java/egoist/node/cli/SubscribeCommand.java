@@ -87,7 +87,7 @@ final class SubscribeCommand implements Callable<Integer> {
             defaultValue = "text",
             description =
                     "text escapes line breaks, control characters and bytes that are not UTF-8; json adds the"
-                            + " source and the gaps; raw writes only the bytes, without separators (default: ${DEFAULT-VALUE}).")
+                            + " publishing node and the gaps; raw writes only the bytes, without separators (default: ${DEFAULT-VALUE}).")
     private MessagePrinter.Format format;
 
     @Option(

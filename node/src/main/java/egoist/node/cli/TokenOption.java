@@ -16,7 +16,7 @@ final class TokenOption {
             names = "--token-file",
             paramLabel = "FILE",
             description = "File with the node's API token: api.token in its data directory (default:"
-                    + " $EGOIST_API_TOKEN_FILE, else that of the configured node, or of the trial overlay that was"
+                    + " $EGOIST_API_TOKEN_FILE, else that of the configured node, or of the 'egoist node dev' that was"
                     + " started in this folder).")
     private @Nullable Path tokenFile;
 

@@ -21,8 +21,9 @@ final class TrialOption {
     @Option(
             names = "--trial",
             paramLabel = "FOLDER",
-            description = "Temporary folder of a trial overlay, as 'egoist node dev' prints it (default: that of the"
-                    + " one started in this folder).")
+            description =
+                    "Temporary folder of an overlay of 'egoist node dev', as that command prints it (default: that of the"
+                            + " one started in this folder).")
     private @Nullable Path folder;
 
     /** Returns the trial overlay, or fails if none or several may be meant. */
@@ -31,8 +32,8 @@ final class TrialOption {
         if (trial == null) {
             throw new UserError(
                     NodeExitCodes.UNREACHABLE,
-                    "no trial overlay that was started in this folder is running. Run this command where you have"
-                            + " started 'egoist node dev', or name its files with --trial");
+                    "no 'egoist node dev' that was started in this folder is running. Run this command where you have"
+                            + " started it, or name its files with --trial");
         }
         return trial;
     }
@@ -69,14 +70,15 @@ final class TrialOption {
         if (folder != null) {
             TrialFolder named = new TrialFolder(folder.toAbsolutePath());
             if (named.api().isEmpty() || !Files.exists(named.authority())) {
-                throw new UserError(NodeExitCodes.UNREACHABLE, "no trial overlay is running in " + folder);
+                throw new UserError(
+                        NodeExitCodes.UNREACHABLE, "no overlay of 'egoist node dev' is running in " + folder);
             }
             return named;
         }
         List<TrialFolder> trials = TrialFolder.runningFrom(Path.of("."));
         List<String> choices = new ArrayList<>();
         for (TrialFolder trial : trials) {
-            trial.api().ifPresent(api -> choices.add(argument(trial) + "  (the trial at " + api + ")"));
+            trial.api().ifPresent(api -> choices.add(argument(trial) + "  ('egoist node dev' at " + api + ")"));
         }
         if (real != null) {
             choices.add(" " + real + "  (the real overlay)");
@@ -88,7 +90,7 @@ final class TrialOption {
         if (choices.isEmpty() && !TrialFolder.markedIn(Path.of(".")).isEmpty()) {
             throw new UserError(
                     NodeExitCodes.UNREACHABLE,
-                    "the trial overlay of this folder no longer runs; start another with 'egoist node dev'");
+                    "the 'egoist node dev' that was started in this folder no longer runs; start it again");
         }
         return trials.isEmpty() ? null : trials.get(0);
     }

@@ -55,7 +55,7 @@ final class MessageKeys {
                                 new Shape.Selected(RULES, "rule", List.of(), rules),
                                 ForwardingRules.DEFAULT,
                                 false,
-                                "rule that decides which partners get each message from this node"),
+                                "rule that decides which neighbours get each message from this node"),
                         Key.of(Parameter.flag(
                                 "relay",
                                 true,
@@ -65,9 +65,12 @@ final class MessageKeys {
                                 usual.retention().toSeconds() + "s",
                                 "1s",
                                 "1h",
-                                "how long a message is kept for partners that have missed it")),
-                        memory("source-memory", usual.sourceBytes(), "memory for the kept messages of one source"),
-                        memory("memory", usual.totalBytes(), "memory for the kept messages of all sources"),
+                                "how long a message is kept for neighbours that have missed it")),
+                        memory(
+                                "source-memory",
+                                usual.sourceBytes(),
+                                "memory for the kept messages of one publishing node"),
+                        memory("memory", usual.totalBytes(), "memory for the kept messages of all publishing nodes"),
                         memory(
                                 "subscriber-memory",
                                 usual.subscriberBytes(),
@@ -83,12 +86,12 @@ final class MessageKeys {
                                 "source-rate",
                                 usual.sourceBitsPerSecond(),
                                 MIN_KBITS,
-                                "maximum rate of one source, also of this node"),
+                                "maximum rate of one publishing node, also of this node"),
                         rate(
                                 "rate",
                                 usual.totalBitsPerSecond(),
                                 MIN_KBITS,
-                                "maximum rate of incoming messages of all sources"),
+                                "maximum rate of incoming messages of all publishing nodes"),
                         rate(
                                 "uplink",
                                 usual.uplinkBitsPerSecond(),

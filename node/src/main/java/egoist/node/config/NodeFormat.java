@@ -133,7 +133,7 @@ public final class NodeFormat {
                                 "hidden",
                                 "auto",
                                 List.of("auto", "true", "false"),
-                                "whether a NAT or firewall keeps others from dialling this node, so that it must call back; auto detects it")),
+                                "whether a NAT or firewall blocks incoming connections, so that this node must open them itself; auto detects it")),
                 Key.of(Parameter.text(
                         "data-dir", "egoist-data", "directory for the node's key and saved state; created if missing")),
                 Key.of(Parameter.text(
@@ -271,7 +271,7 @@ public final class NodeFormat {
                 Parameter.flag(
                         "insecure",
                         false,
-                        "disable admission control, so that anyone can join and read; for trials only")));
+                        "disable admission control, so that anyone can join and read; for tests only")));
     }
 
     private static Shape.Block limits() {
@@ -282,7 +282,7 @@ public final class NodeFormat {
                         defaults.members(),
                         2,
                         1_000_000,
-                        "maximum number of members whose records this node stores"),
+                        "maximum number of members whose names and addresses this node stores"),
                 Parameter.integer(
                         "connections",
                         defaults.connections(),

@@ -29,7 +29,7 @@ final class LetterFailures {
 
     /** Notes a failed call, and returns its error with the sender's name, because a local id means nothing to an operator. */
     RuntimeException failed(int self, int sender, RuntimeException failure, long nowMicros) {
-        String call = sender == self ? "on a timer: " : "on a letter from " + names.apply(sender) + ": ";
+        String call = sender == self ? "on a timer: " : "on a message from " + names.apply(sender) + ": ";
         synchronized (this) {
             count = nowMicros < untilMicros ? count + 1 : 1;
             untilMicros = nowMicros + shownMicros;

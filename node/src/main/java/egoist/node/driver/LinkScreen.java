@@ -31,7 +31,7 @@ final class LinkScreen {
     private final Consumer<RuntimeException> failed;
     private final BlockingQueue<Request> requests = new ArrayBlockingQueue<>(MAX_WAITING);
     private final DecisionHealth health =
-            new DecisionHealth("the policy's rule for in-links", "only the limit decides about new ones");
+            new DecisionHealth("the policy's check of incoming links", "only the limit decides about new ones");
 
     /** @param answered completes at the first answer, which is the rule's or that of the deadline */
     private record Request(WiringProblem problem, int requester, CompletableFuture<Wiring> answered) {}

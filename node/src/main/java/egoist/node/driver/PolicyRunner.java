@@ -34,7 +34,8 @@ final class PolicyRunner {
     private final PeerOutputs outputs;
     private final Consumer<Consumer<StateMachine>> inputs;
     private final LinkedBlockingQueue<WiringProblem> problems = new LinkedBlockingQueue<>();
-    private final DecisionHealth letters = new DecisionHealth("the policy's receive", "letters go unanswered");
+    private final DecisionHealth letters =
+            new DecisionHealth("the policy's receive", "messages to the policy go unanswered");
     private final NodeThreads.Standing solver;
 
     /** Both are null unless the policy has a rule for in-links. */
@@ -142,7 +143,8 @@ final class PolicyRunner {
         warning = warning.isEmpty() ? letters.warning(clock.micros()) : warning;
         warning = warning.isEmpty() ? letterFailures.warning(clock.micros()) : warning;
         if (warning.isEmpty() && receiveMicros >= SLOW_RECEIVE_MICROS) {
-            return "the policy's receive took " + receiveMicros / 1_000_000 + " s, so other letters and decisions wait";
+            return "the policy's receive took " + receiveMicros / 1_000_000
+                    + " s, so the policy's other messages and decisions wait";
         }
         return warning.isEmpty() && screen != null ? screen.warning() : warning;
     }

@@ -33,7 +33,8 @@ final class MessageMetrics {
         this.view = view;
         this.registry = registry;
         this.behind = MultiGauge.builder("egoist.messages.behind.seconds")
-                .description("how long this node has been behind on a source, whose state is fetching, stuck or away")
+                .description(
+                        "how long this node has been behind on the messages of a publishing node (source); the state is fetching, stuck or away")
                 .register(registry);
         Tags none = Tags.empty();
         counter("egoist.messages.published", "messages that this node has published", none, MessageTraffic::published);
@@ -69,7 +70,7 @@ final class MessageMetrics {
                 .description("topics for which this node holds a retained message")
                 .register(registry);
         Gauge.builder("egoist.message.retained.bytes", () -> traffic.retainedBytes())
-                .description("memory that holds messages for partners that may have missed them")
+                .description("memory that holds messages for neighbours that may have missed them")
                 .register(registry);
     }
 
@@ -121,7 +122,7 @@ final class MessageMetrics {
     private Meter outcome(String topic, String outcome, ToDoubleFunction<MessageTraffic.Topic> count) {
         return counter(
                 "egoist.topic.messages",
-                "messages on a listed topic: delivered, refused because of their source, or discarded for a slow subscriber",
+                "messages on a listed topic: delivered, refused because of their publishing node, or discarded for a slow subscriber",
                 Tags.of("topic", topic, "outcome", outcome),
                 now -> value(topic, count));
     }

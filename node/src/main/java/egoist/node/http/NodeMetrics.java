@@ -51,7 +51,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
     private static final double BITS = 8;
     private static final List<String> INTERNAL_FAILURES =
             List.of("accept-failed", "file", "no-thread", "peer-failed", "thread-failed");
-    private static final String REWIRES = "decisions, by whether they changed the wiring";
+    private static final String REWIRES = "decisions, by whether they changed this node's links";
     private static final String BYTES = "bytes of control messages, counted above TCP and UDP";
 
     private final NodeView view;
@@ -83,14 +83,14 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
         this.messages = new MessageMetrics(view, registry);
         this.mqtt = new MqttReport(view, registry);
         this.records = MultiGauge.builder("egoist.policy.record")
-                .description("latest number that the policy has recorded, by name")
+                .description("latest value of each number that the policy reports, by name")
                 .register(registry);
         this.roundTrips = histogram("egoist.ping.rtt", "measured round trips to all members");
         this.gain = histogram(
                 "egoist.route.gain",
                 "how much shorter the best path is than the direct connection, once a minute for each member");
         this.decisions = histogram(
-                "egoist.rewire", "duration of the policy's decisions, whether or not they changed the wiring");
+                "egoist.rewire", "duration of the policy's decisions, whether or not they changed this node's links");
         this.streamsOpened =
                 histogram("egoist.stream.open", "time for streams from local applications to reach their services");
         facts(about);

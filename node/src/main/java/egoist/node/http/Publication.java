@@ -110,7 +110,9 @@ final class Publication {
             boolean confirmed = published == 0 || awaitConfirmation();
             document.put("confirmed", confirmed);
             if (!confirmed) {
-                fail(504, "no partner has confirmed what the node accepted, so it may or may not reach other members");
+                fail(
+                        504,
+                        "no neighbour has confirmed receiving what the node accepted, so it may or may not reach other members");
             }
         }
         Connectivity state = topics.connectivity();

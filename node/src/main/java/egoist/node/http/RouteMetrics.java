@@ -48,7 +48,7 @@ final class RouteMetrics {
         this.roundTrips = new Gauges(
                 registry,
                 "egoist.route.rtt.seconds",
-                "round trip of a route to a member; via is empty for the direct route");
+                "round trip of a route to a member; via names the relays, and is empty for the direct route");
         this.losses = new Gauges(
                 registry,
                 "egoist.route.loss.ratio",

@@ -146,12 +146,13 @@ final class TopicRoutes implements AutoCloseable {
         boolean confirm = query.flag("confirm");
         if (!confirm && query.get("timeout") != null) {
             throw new RequestException(
-                    400, "'timeout=' limits the wait for a confirmation, so it needs 'confirm=true'");
+                    400,
+                    "'timeout=' limits the wait until another member has the messages, so it needs 'confirm=true'");
         }
         int seconds = query.number("timeout", CONFIRM_SECONDS);
         if (seconds < 1 || seconds > MAX_WAIT_SECONDS) {
             throw new RequestException(
-                    400, "the timeout of a confirmation must be 1 to " + MAX_WAIT_SECONDS + " seconds, not " + seconds);
+                    400, "the timeout of 'confirm=true' must be 1 to " + MAX_WAIT_SECONDS + " seconds, not " + seconds);
         }
         return confirm ? seconds : 0;
     }

@@ -105,7 +105,7 @@ final class MissingRoutes {
                                 && relays.isEmpty()
                                 && repair.excluded().isEmpty()
                                 && ground.legs().reach().needsRelay(pinned.exit())
-                        ? "set relay: all on an open member"
+                        ? "set relay: all on a reachable member"
                         : advice(repair);
                 List<String> ids = relays.stream().map(GlobalId::toString).toList();
                 all.add(new MissingRoute(member.id(), member.name(), !stranded, ids, advice));

@@ -149,8 +149,9 @@ final class NodeOverlay implements Overlay {
     public void routeChanged(GlobalId exit, Choice choice, long roundTripNanos, long directNanos) {
         Way route = choice.route();
         core.defer(() -> {
-            String direct =
-                    needsRelay(exit) ? "; both nodes are hidden" : "; the direct way takes " + millis(directNanos);
+            String direct = needsRelay(exit)
+                    ? "; both nodes are behind a NAT or firewall"
+                    : "; the direct route takes " + millis(directNanos);
             String text = "new streams take " + name(route) + ", " + millis(roundTripNanos) + " there and back"
                     + (route.isDirect() ? "" : direct)
                     + switch (choice.reason()) {
@@ -188,7 +189,7 @@ final class NodeOverlay implements Overlay {
     }
 
     private String name(StreamRoute route) {
-        return route.isDirect() ? "the direct way" : "the way over " + ground.labels(route.relays());
+        return route.isDirect() ? "the direct route" : "the route over " + ground.labels(route.relays());
     }
 
     private void report(GlobalId exit, StreamRoute route, String text) {

@@ -83,15 +83,15 @@ public record StreamGround(
         if (!reach.needsRelay(exit)) {
             return failure;
         }
-        String both = selfName() + " and " + label(exit) + " are hidden";
+        String both = selfName() + " and " + label(exit) + " are behind a NAT or firewall";
         if (directOnly) {
             return both + ", so only a route without 'direct' can connect them";
         }
         List<GlobalId> relays = legs.relays();
         if (relays.stream().anyMatch(relay -> reach.relayReaches(relay, exit))) {
-            return failure + "; " + both + ", so an open member must relay for " + selfName() + " (relay: all)";
+            return failure + "; " + both + ", so a reachable member must relay for " + selfName() + " (relay: all)";
         }
-        return both + "; set relay: all on an open member" + (relays.isEmpty() ? "" : " of this version");
+        return both + "; set relay: all on a reachable member" + (relays.isEmpty() ? "" : " of this version");
     }
 
     /** Returns whether this node cannot connect to a member for another reason than that both are hidden. */

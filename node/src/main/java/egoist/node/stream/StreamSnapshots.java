@@ -109,7 +109,8 @@ final class StreamSnapshots {
                 line.stream() instanceof EntryStream own ? whyNoRoute.apply(own) : other + " has not resumed it";
             case PREVIOUS_ROUTE -> "data from " + other + " are stuck on the previous route";
             case DELIVERY ->
-                "the route to " + other + " is too slow; a line or a relay's limits.relay-rate may be full";
+                "the route to " + other
+                        + " is too slow; an Internet connection or a relay's limits.relay-rate may be full";
             case SECOND_CIRCUIT ->
                 "acknowledgements wait behind unread data, and no second connection with " + other + " opens";
             case CONNECTING -> "the service has not accepted the connection";

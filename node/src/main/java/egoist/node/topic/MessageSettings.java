@@ -64,13 +64,15 @@ public record MessageSettings(
                 "messages must be retained for 1 s to 1 h");
         require(
                 sourceBytes >= MIN_BYTES && subscriberBytes >= MIN_BYTES && retainedBytes >= MIN_BYTES,
-                "the memory for one source, for subscribers and for retained messages must be at least 5 MiB,"
+                "the memory for one publishing node, for subscribers and for retained messages must be at least 5 MiB,"
                         + " to hold the largest message");
-        require(totalBytes >= sourceBytes, "the memory for all sources must be at least that for one source");
-        require(sourceBitsPerSecond >= MIN_BITS_PER_SECOND, "the rate of one source must be at least 100 kbit/s");
+        require(totalBytes >= sourceBytes, "the memory for all publishing nodes must be at least that for one");
+        require(
+                sourceBitsPerSecond >= MIN_BITS_PER_SECOND,
+                "the rate of one publishing node must be at least 100 kbit/s");
         require(
                 totalBitsPerSecond >= sourceBitsPerSecond,
-                "the rate of all sources must be at least that of one source");
+                "the rate of all publishing nodes must be at least that of one");
         require(
                 uplinkBitsPerSecond == 0 || uplinkBitsPerSecond >= MIN_BITS_PER_SECOND,
                 "the uplink's rate must be at least 100 kbit/s, or 0 if it is unknown");

@@ -87,7 +87,7 @@ final class LegDialler {
             }
             // A refusal may come from the member's NAT, so it does not show that the member has stopped.
             throw node.isHidden() && Legs.isNotListening(e)
-                    ? new IOException("it is hidden, and has no via yet", e)
+                    ? new IOException("it is behind a NAT or firewall, and no member passes on requests to it yet", e)
                     : e;
         }
     }

@@ -355,10 +355,10 @@ public final class Legs {
         Leg.Errand errand = Leg.Errand.of(record.type());
         KnownNode caller = context.directory().record(record.from());
         if (errand == null || caller == null) {
-            throw new IOException("a stream connection that begins with a record of another kind");
+            throw new IOException("a stream connection that begins with a message of another kind");
         }
         if (!seen.isNew(record.from(), record.nonce())) {
-            throw new IOException("a stream connection that begins with a repeated record");
+            throw new IOException("a stream connection that begins with a repeated address record");
         }
         sightings.seen(caller.id());
         plain.setTcpNoDelay(true);
@@ -391,11 +391,11 @@ public final class Legs {
         ProbeRecord record = ProbeRecord.decode(bytes, bytes.length, tag);
         KnownNode maker = record == null ? null : context.directory().record(record.from());
         if (record == null || maker == null || (only != null && !only.id().equals(maker.id()))) {
-            throw new IOException("a stream connection that begins without the record of a member");
+            throw new IOException("a stream connection that begins without the address record of a member");
         }
         byte[] key = keys.with(maker);
         if (key == null || !ProbeRecord.authentic(bytes, key)) {
-            throw new IOException("a stream connection that begins with a forged record");
+            throw new IOException("a stream connection that begins with a forged address record");
         }
         return record;
     }
@@ -519,7 +519,7 @@ public final class Legs {
     byte[] record(KnownNode to, byte type, GlobalId about) throws IOException {
         byte[] key = keys.with(to);
         if (key == null) {
-            throw new IOException("its record has no good key");
+            throw new IOException("its address record has no valid key");
         }
         GlobalId self = context.directory().self().id();
         return new ProbeRecord(type, self, nonces.nextLong(), about.high(), about.low()).encode(tag, key);

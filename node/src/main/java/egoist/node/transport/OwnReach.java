@@ -90,8 +90,8 @@ final class OwnReach implements ReachCheck.NodeState, Vias.Members {
         }
         if (changed) {
             String text = hidden
-                    ? "other members cannot dial this node, so they will ask it to call back"
-                    : "other members can dial this node again";
+                    ? "other members cannot connect to this node, so they will ask it to call back"
+                    : "other members can connect to this node again";
             context.reporter().happened(new NodeEvent(NodeEvent.Kind.ADDRESS, "", hidden ? "hidden" : "open", text));
         }
         if (hidden) {

@@ -70,7 +70,7 @@ public final class FlightEvents implements NodeListener {
     @Name("egoist.Change")
     @Label("Change of State")
     @Category(CATEGORY)
-    @Description("An event of the log: links, members, rewirings, refusals")
+    @Description("An event of the log: links, members, the policy's changes of links, refusals")
     @StackTrace(false)
     static final class Change extends Event {
         @Label("Kind")

@@ -268,8 +268,8 @@
   }
 
   const REACH = {
-    "direct": "this node dials it directly",
-    "calls back": "it calls this node back",
+    "direct": "this node connects to it directly",
+    "calls back": "it connects when this node asks",
     "by relay": "streams reach it by relay",
     "no relay": "streams cannot reach it; egoist node status names the members that must relay",
   };
@@ -277,14 +277,14 @@
   /** How a node is reached, in words. */
   function reachText(node) {
     const vias = (node.vias || []).map(via => name(via.id)).join(", ");
-    const state = !node.hidden ? "open" : vias ? "hidden: called back through " + vias : "hidden";
+    const state = !node.hidden ? "accepts incoming connections" : "behind a NAT or firewall" + (vias ? "; members ask it to connect through " + vias : "");
     return node.reach ? state + "; " + REACH[node.reach] : state;
   }
 
   function drawNode(node, at, radius, parent) {
     const state = (node.self ? " self" : "") + (node.alive ? "" : " gone") + (node.draining ? " draining" : "") + (node.id === picked ? " picked" : "");
     const group = shape("g", { class: "node" + state, tabindex: 0, role: "button",
-      transform: `translate(${at.x.toFixed(1)},${at.y.toFixed(1)})`, "aria-label": node.name + (node.hidden ? ", hidden" : "") }, parent);
+      transform: `translate(${at.x.toFixed(1)},${at.y.toFixed(1)})`, "aria-label": node.name + (node.hidden ? ", behind a NAT or firewall" : "") }, parent);
     group.dataset.id = node.id;
     shape("title", {}, group).textContent = [node.name + (node.draining ? " (about to leave)" : ""), node.address, reachText(node), arrivalText(node.id)]
       .filter(Boolean).join("\n");
@@ -329,7 +329,7 @@
     heading.append(" ", id);
     box.append(heading);
     const { partners, out, into } = linksOf(node.id);
-    if (partners.length) box.append(linkTable("partners", partners, "to"));
+    if (partners.length) box.append(linkTable("neighbours", partners, "to"));
     if (out.length) box.append(linkTable("links to", out, "to"));
     if (into.length) box.append(linkTable("linked from", into, "from"));
     if (node.address) box.append(make("p", node.address));
@@ -365,7 +365,7 @@
     const rows = [
       ["members", status.members], ["unreachable", status.cost.unreachable],
       [`mean ${costHeading()}, overlay`, cost(status.cost.meanPath)], [`mean ${costHeading()}, direct`, cost(status.cost.meanDirect)],
-      status.bothWays ? ["partners", linksOf(status.id).partners.length] : ["links out / in", status.outLinks + " / " + status.inLinks],
+      status.bothWays ? ["neighbours", linksOf(status.id).partners.length] : ["links out / in", status.outLinks + " / " + status.inLinks],
       ["streams", streams.streams.length + streams.flows.length],
       ["published / received", status.messages.published.toLocaleString("en") + " / " + status.messages.received.toLocaleString("en")],
     ];
@@ -377,7 +377,7 @@
     element("self").textContent = status.name;
     element("overlay").textContent = "in overlay " + status.overlay;
     element("seenBy").textContent = [status.id.slice(0, 8), status.advertise, status.policy + ", k " + status.k,
-      "rewirings: " + status.counts.rewirings].join(" · ");
+      "changes of links: " + status.counts.rewirings].join(" · ");
     document.title = `${status.name} in ${status.overlay} - Egoist`;
     say(status.ready ? "ready" : "waiting", status.ready ? "ready" : status.notReady);
   }

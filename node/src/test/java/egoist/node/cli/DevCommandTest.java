@@ -28,7 +28,7 @@ class DevCommandTest {
             Matcher map = MAP.matcher(lineWith(out, "live map"));
             assertTrue(map.find());
             long began = System.nanoTime();
-            lineWith(out, "n1 to n2: new streams take the way over n3");
+            lineWith(out, "n1 to n2: new streams take the route over n3");
             long seconds = (System.nanoTime() - began) / 1_000_000_000;
             assertTrue(seconds < 90, "after " + seconds + " s");
             CommandRun why = CommandRun.with(Map.of("EGOIST_API", map.group(1)), "why", "n2");

@@ -119,7 +119,7 @@ class DevOverlayTest {
         assertOutput(NodeExitCodes.UNREACHABLE, "no longer runs", runHere("deploy", "--k=4"));
         assertOutput(
                 NodeExitCodes.UNREACHABLE,
-                "no trial overlay is running in",
+                "no overlay of 'egoist node dev' is running in",
                 CommandRun.of("dev", "crash", "n2", "--trial=" + here));
         assertOutput(
                 2,

@@ -85,7 +85,7 @@ class InviteJoinTest extends InvitingMachines {
         join("c", invite("a", "--for=c"));
         assertEquals("c", config("c").name());
         assertEquals(365, days("c"));
-        assertRefused(run("invite", "b", "", "--for=d"), "on the machine that founded the overlay");
+        assertRefused(run("invite", "b", "", "--for=d"), "on the machine that created the overlay");
         assertRefused(run("invite", "d", "", "--name=D", "--for=d"), "--for names the invited member");
         assertRefused(run("invite", "d", "", "--days=1"), "need --for NAME");
         invite("d");
@@ -156,7 +156,7 @@ class InviteJoinTest extends InvitingMachines {
         assertRefused(run("join", "b", token, "--overlay.name=other"), "omit --overlay.name");
         assertRefused(run("join", "b", token, "--security.insecure"), "omit the security settings");
         assertEquals(List.of(), files("b"));
-        assertRefused(run("invite", "a", "", "--expose=22 to all"), "applies only when founding");
+        assertRefused(run("invite", "a", "", "--expose=22 to all"), "applies only when creating");
     }
 
     @Test

@@ -121,7 +121,7 @@ class PublishSubscribeTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Run subscriber = subscribe(out, "home/+ --show-topic -n 2");
         publish(new byte[0], "news hello --confirm-timeout 1")
-                .assertEnds(NodeExitCodes.MISSED, "no partner has confirmed");
+                .assertEnds(NodeExitCodes.MISSED, "no neighbour has confirmed");
         subscriber.assertEnds(0, "home/+ from all");
         assertEquals("home/Tür\topen\nnews\thello\n", out.toString(UTF_8));
     }
@@ -214,7 +214,7 @@ class PublishSubscribeTest {
     void errorsHaveTheirExitCodes() throws Exception {
         lone = new LoneNode(folder);
         subscribe(OutputStream.nullOutputStream(), "-n 1 --for 1").assertEnds(1, "0 of 1 messages arrived within 1 s");
-        publish(new byte[0], "news/#").assertEnds(2, "only for rules and subscriptions");
+        publish(new byte[0], "news/#").assertEnds(2, "only for the setting 'topics' and for subscriptions");
         Files.writeString(lone.tokenFile, "another");
         publish(new byte[0], "news").assertEnds(1, "refuses the token");
         lone.close();

@@ -20,8 +20,8 @@ class StatusTextTest {
     void printsHowAHiddenNodeIsReachedAndWhatToSet() {
         String text = text("""
                 {"hidden": true, "vias": [{"id": "01", "name": "vps"}], "withoutRelay": [{"id": "02", "name": "nas"}]}""");
-        assertTrue(text.contains("reach    hidden: called back through vps"), text);
-        assertTrue(text.contains("streams cannot reach nas; set relay: all on an open member"), text);
+        assertTrue(text.contains("reach    behind a NAT or firewall; members ask it to connect through vps"), text);
+        assertTrue(text.contains("streams cannot reach nas; set relay: all on a reachable member"), text);
         assertTrue(text("{\"hidden\": true, \"vias\": []}").contains("on a machine with an open port"));
     }
 

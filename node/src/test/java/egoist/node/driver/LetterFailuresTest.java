@@ -13,9 +13,9 @@ class LetterFailuresTest {
         assertEquals("", failures.warning(0));
 
         assertEquals(
-                "on a letter from n2: p.py line 3\ntraceback",
+                "on a message from n2: p.py line 3\ntraceback",
                 failures.failed(0, 2, error, 0).getMessage());
-        assertEquals("the policy's receive failed on a letter from n2: p.py line 3", failures.warning(49));
+        assertEquals("the policy's receive failed on a message from n2: p.py line 3", failures.warning(49));
         assertEquals(
                 "on a timer: p.py line 3\ntraceback",
                 failures.failed(0, 0, error, 49).getMessage());

@@ -200,8 +200,8 @@ class MapPageTest {
                     browser.value("document.querySelectorAll('path.link').length")
                             .asInt());
             assertEquals(4, rows(browser, "links").split("both ways", -1).length - 1);
-            assertTrue(text(browser, "figures").contains("partners2"), text(browser, "figures"));
-            assertTrue(text(browser, "detail").contains("partnersround tripn118 msn320 ms"), text(browser, "detail"));
+            assertTrue(text(browser, "figures").contains("neighbours2"), text(browser, "figures"));
+            assertTrue(text(browser, "detail").contains("neighboursround tripn118 msn320 ms"), text(browser, "detail"));
 
             // Each member's paths cost 9, 10 and 18 ms.
             browser.await("document.getElementById('chartNow').textContent === '12.3 ms'");

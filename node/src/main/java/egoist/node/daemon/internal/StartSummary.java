@@ -31,7 +31,7 @@ record StartSummary(NodeSettings.Role role, PrintWriter out) {
                 config.bootstraps().isEmpty()
                         ? "through no bootstrap address; waits for members to connect"
                         : "through " + joined(config.bootstraps()));
-        line("wiring", LinkSettings.of(node.recipe()).text());
+        line("policy", LinkSettings.of(node.recipe()).text());
         line("data", config.dataDirectory().toString());
         api.ifPresent(address -> line("map", "http://" + address + "/"));
         if (mqtt.isPresent()) {
@@ -39,7 +39,7 @@ record StartSummary(NodeSettings.Role role, PrintWriter out) {
         }
         AddressNotes.of(config, node.endpoints()).forEach(note -> line("WARNING", note));
         if (role == NodeSettings.Role.BOOTSTRAP && config.hidden() == NodeSettings.Hidden.TRUE) {
-            line("WARNING", "'hidden' has no effect, because joining nodes must dial a bootstrap node");
+            line("WARNING", "'hidden' has no effect, because joining nodes must connect to a bootstrap node");
         }
         SecurityNotes.of(config).forEach(note -> line("WARNING", note));
         out.flush();

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** Determines the addresses that a node would advertise, and warns about those that other nodes cannot use. */
 public final class AddressNotes {
-    public static final String HIDDEN_RELAY = "a hidden node relays only on paths over its links";
+    public static final String HIDDEN_RELAY = "a node behind a NAT or firewall relays only on paths over its links";
 
     private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(3);
 

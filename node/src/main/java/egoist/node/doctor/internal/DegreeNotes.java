@@ -49,7 +49,7 @@ public final class DegreeNotes {
             String setting =
                     limit == byPolicy ? "policy: " + PolicyEntry.of(recipe).yaml() : "protocol.max-in-links: " + limit;
             return List.of(missing + ", and this node is full under '" + setting + "'. Raise or remove that limit and "
-                    + (limit == byPolicy ? "reload" : "restart") + " the node, or add an open member");
+                    + (limit == byPolicy ? "reload" : "restart") + " the node, or add a reachable member");
         }
         return List.of(missing + ", so messages arrive late there. If that lasts, set 'policy: " + RECOMMENDED_POLICY
                 + "' and 'k: "

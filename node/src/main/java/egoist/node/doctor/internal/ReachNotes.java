@@ -31,21 +31,23 @@ public final class ReachNotes {
         }
         if (!status.path("hidden").asBoolean()) {
             return isCutOff(status)
-                    ? "open, but no member has a link with this node"
-                    : "open: other members dial this node";
+                    ? "reachable, but no member has a link with this node"
+                    : "reachable: other members can connect to this node";
         }
         JsonNode vias = status.path("vias");
         return vias.isEmpty()
-                ? "hidden"
-                : "hidden: called back through " + names(vias.valueStream().toList());
+                ? "behind a NAT or firewall"
+                : "behind a NAT or firewall; members ask it to connect through "
+                        + names(vias.valueStream().toList());
     }
 
     /** Returns the problems that the operator can solve, each with what to set. */
     public static List<String> warnings(JsonNode status) {
         List<String> warnings = new ArrayList<>();
         if (status.path("hidden").asBoolean() && status.path("vias").isEmpty()) {
-            warnings.add("no open member of this version is in reach to forward call-back requests;"
-                    + " run 'egoist node start' on a machine with an open port");
+            warnings.add(
+                    "this node has found no reachable member of this version to pass on others' requests to connect;"
+                            + " run 'egoist node start' on a machine with an open port");
         }
         List<String> blocked = withoutTcp(status);
         List<JsonNode> stranded = status.path("withoutRelay")
@@ -73,7 +75,7 @@ public final class ReachNotes {
     private static List<String> byAdvice(List<JsonNode> members, String format) {
         Map<String, List<JsonNode>> groups = members.stream()
                 .collect(Collectors.groupingBy(
-                        member -> member.path("advice").asString("set relay: all on an open member"),
+                        member -> member.path("advice").asString("set relay: all on a reachable member"),
                         TreeMap::new,
                         Collectors.toList()));
         return groups.entrySet().stream()

@@ -32,7 +32,7 @@ public final class AdvertiseUpdate {
     public static void apply(
             List<Endpoint> given, Path file, NodeConfig stored, @Nullable RunningNode running, PrintWriter err) {
         if (stored.hidden() == NodeSettings.Hidden.TRUE) {
-            Terminal.say(err, "note: members do not dial this node, because it has 'hidden: true'");
+            Terminal.say(err, "note: members do not connect to this node, because it has 'hidden: true'");
         }
         if (stored.advertised().containsAll(given)) {
             return;

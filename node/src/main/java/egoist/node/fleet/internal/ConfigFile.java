@@ -22,7 +22,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 final class ConfigFile {
     private static final String HEADING =
-            "# 'egoist node config keys' lists all settings; 'egoist node reload' applies changed rules.\n";
+            "# 'egoist node config keys' lists all settings; 'egoist node reload' applies changes, such as to expose.\n";
 
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9/](?!.*: )[A-Za-z0-9/._=>,: -]*(?<![ :])");
     /** Matches the plain values that YAML might read as a number, a truth value or null. */

@@ -136,13 +136,14 @@ public final class DeploymentPlan {
         int open = running.size() - hidden;
         PeerConfig config = recipe.config();
         int accepted = InLinkLimit.withFullView(config.policy(), config.degree());
-        String members = "the overlay has " + Messages.count(hidden, "hidden member") + " and " + open + " open, and ";
+        String members = "the overlay has " + Messages.count(hidden, "member") + " behind a NAT or firewall and " + open
+                + " reachable, and ";
         HiddenMembers reach = new HiddenMembers(hidden, open);
         if (reach.exceedOneWayLinks(config.policy(), config.degree())) {
-            return Optional.of(members + "with one-way links an open member leads to only " + config.degree());
+            return Optional.of(members + "with one-way links a reachable member leads to only " + config.degree());
         }
         return reach.exceedInLinks(config.policy(), config.degree())
-                ? Optional.of(members + "an open member accepts only " + Messages.count(accepted, "link"))
+                ? Optional.of(members + "a reachable member accepts only " + Messages.count(accepted, "link"))
                 : Optional.empty();
     }
 

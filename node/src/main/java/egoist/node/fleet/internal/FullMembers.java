@@ -34,7 +34,7 @@ final class FullMembers {
                 ? Optional.empty()
                 : Optional.of(PolicyEntry.printable("this node was admitted, but has no link: "
                         + String.join("; ", causes)
-                        + ". Raise or remove the limit there and restart that member, or add an open member"));
+                        + ". Raise or remove the limit there and restart that member, or add a reachable member"));
     }
 
     /** A member's record states its policy's options, but not its protocol settings. */
@@ -46,7 +46,7 @@ final class FullMembers {
                 .collect(Collectors.joining(" and "));
         String name = member.path("name").asString("");
         return limits.isEmpty()
-                ? name + " is full under its 'protocol.max-in-links', or under a limit or rule of its policy "
+                ? name + " is full under its 'protocol.max-in-links', or is refusing links under its policy "
                         + member.path("policy").asString("")
                 : name + " is full, and its policy has " + limits;
     }

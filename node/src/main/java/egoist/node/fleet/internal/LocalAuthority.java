@@ -67,7 +67,7 @@ public final class LocalAuthority {
         KeyFiles files = new KeyFiles(directory, "ca");
         if (Files.notExists(files.keyStore())) {
             throw new UserError("there is no authority at " + files.keyStore() + ": run this command on the machine"
-                    + " that founded the overlay, or name the authority's directory with --ca. To deploy to a trial overlay, run it"
+                    + " that created the overlay, or name the authority's directory with --ca. To deploy to a local test overlay, run it"
                     + " in the folder where 'egoist node dev' is running");
         }
         Path password = Objects.requireNonNullElse(passwordFile, files.passwordFile());

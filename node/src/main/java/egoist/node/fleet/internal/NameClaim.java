@@ -49,7 +49,7 @@ public final class NameClaim {
         return (returns ? owner() : namesakes.stream().findFirst())
                 .map(other -> "the name " + name + " is also that of " + describe(other)
                         + ". If this machine replaces that member, run " + NameAdvice.forget(name)
-                        + " on each member whose rules use the name; otherwise join again with another --name");
+                        + " on each member whose settings use the name; otherwise join again with another --name");
     }
 
     private static String describe(JsonNode member) {

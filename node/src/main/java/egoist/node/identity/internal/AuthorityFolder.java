@@ -301,7 +301,7 @@ public final class AuthorityFolder implements Closeable {
             throw new IllegalArgumentException("this public key belongs to " + holder + ", not to " + name);
         }
         if (earlier.isEmpty() && (!certificates(name).isEmpty() || revocations.containsKey(NameMatching.key(name)))) {
-            throw new IllegalArgumentException("this is not the public key on record for " + name
+            throw new IllegalArgumentException("this is not the public key that the authority knows for " + name
                     + ". To give the name to another machine, run 'egoist node invite --for " + name + "'");
         }
         X509Certificate renewed =

@@ -189,7 +189,8 @@ final class Connection implements Sessions.Owner {
         } else if (sender.hasFailedAnswer() && context.topics.stores()) {
             end(null); // the store's failure has been logged
         } else if (sender.hasFailedAnswer()) {
-            end(new Rejection(Reason.UNCONFIRMED, "no partner has confirmed a message; reconnect and send it again"));
+            end(new Rejection(
+                    Reason.UNCONFIRMED, "no neighbour has confirmed receiving a message; reconnect and send it again"));
         } else if (socket.input.blocksOthers() || socket.output.blocksOthers()) {
             end(new Rejection(Reason.SILENT, "stalled in a large packet while other clients needed its memory"));
             socket.close();

@@ -124,7 +124,10 @@ final class PacketHandler {
         if (!context.topics.stores()) {
             return Sender.NO_ANSWER;
         }
-        context.warn("unconfirmed", session.clientId(), "no partner has confirmed a message; it is only on this disk");
+        context.warn(
+                "unconfirmed",
+                session.clientId(),
+                "no neighbour has confirmed receiving a message; it is only on this disk");
         return 0;
     }
 

@@ -64,7 +64,7 @@ public record Audience(boolean everybody, List<String> members) {
             throw new IllegalArgumentException("'" + word + "' in '" + String.join(" ", words)
                     + "' is not a member's name or id: "
                     + (twoRules
-                            ? "separate rules by commas, or write them as a YAML list"
+                            ? "separate entries by commas, or write them as a YAML list"
                             : "write 'all', 'nobody', or names or ids separated by spaces"));
         }
     }

@@ -94,7 +94,7 @@ public record Forward(
         String[] halves = text.split("->", -1);
         if (halves.length > 2) {
             throw new IllegalArgumentException("'" + text.strip()
-                    + "' has more than one '->': separate rules by commas, or write them as a YAML list");
+                    + "' has more than one '->': separate entries by commas, or write them as a YAML list");
         }
         if (halves.length < 2) {
             throw new IllegalArgumentException("'" + text.strip() + "' names no service: " + SYNTAX
@@ -143,7 +143,7 @@ public record Forward(
             throw parser.error("a relay's name or id must follow 'via', as in '2222 -> nas:22 via vps'");
         }
         if (name.matches("(?s).*(:|\\s(or|via)(\\s|$)).*")) {
-            throw parser.error("'via' takes one member, without a port, and ends the rule, as in"
+            throw parser.error("'via' takes one member, without a port, and ends the entry, as in"
                     + " '5432 -> db1:5432 or db2:5432 via vps'");
         }
         return name;
@@ -178,7 +178,7 @@ public record Forward(
                         "only 'direct', 'overlay', 'via RELAY' or 'or MEMBER:PORT' may follow a member's port");
             }
             if (ports.startsWith("/")) {
-                throw parser.error("name a member's Unix socket by the port number in that member's expose rule");
+                throw parser.error("name a member's Unix socket by the port number in that member's setting 'expose'");
             }
             Ports.Range services = parser.range(ports);
             parser.checkMatch(local.protocolOrTcp(), local.count(), services);

@@ -114,7 +114,7 @@ record Ports(String rule, String syntax) {
     /** Checks that the second half of a rule has the protocol and the number of ports of the first half. */
     void checkMatch(Protocol protocol, int count, Range second) {
         if (second.protocol != null && second.protocol != protocol) {
-            throw error("both sides must have the same protocol; write /udp after the first port of the rule");
+            throw error("both sides must have the same protocol; write /udp after the first port of the entry");
         }
         if (second.count != count) {
             throw error(

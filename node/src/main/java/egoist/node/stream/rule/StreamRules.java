@@ -101,7 +101,7 @@ public record StreamRules(
                     take(taken.computeIfAbsent(one.protocol(), protocol -> new BitSet()), one.service(), one.count());
             if (twice >= 0) {
                 throw new IllegalArgumentException("service " + twice
-                        + one.protocol().suffix() + " is exposed twice: list all its members in one rule");
+                        + one.protocol().suffix() + " is exposed twice: list all its members in one entry");
             }
         }
         return all;
@@ -131,7 +131,7 @@ public record StreamRules(
             if (!seen.add(address)) {
                 throw new IllegalArgumentException(
                         address
-                                + " leads to two services; for a fallback, write one rule such as '5432 -> db1:5432 or db2:5432'");
+                                + " leads to two services; for a fallback, write one entry such as '5432 -> db1:5432 or db2:5432'");
             }
         });
         return all;

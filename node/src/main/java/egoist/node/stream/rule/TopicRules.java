@@ -70,16 +70,17 @@ public record TopicRules(Map<String, Audience> sources) {
                             .replaceAll(found -> Matcher.quoteReplacement(quoted.remove())));
             String rule = String.join(" from ", halves).strip();
             if (halves.length < 2 || halves[1].isBlank()) {
-                throw new IllegalArgumentException("'" + rule + "' is not a topic with its sources: " + SYNTAX);
+                throw new IllegalArgumentException(
+                        "'" + rule + "' is not a topic with its publishing members: " + SYNTAX);
             }
             String topic = checkFilter(unquote(halves[0].strip()));
             if (FROM.matcher(" " + halves[1]).find()) {
                 throw new IllegalArgumentException(
-                        "'" + rule + "' has 'from' twice: separate rules by commas, or write them as a YAML list");
+                        "'" + rule + "' has 'from' twice: separate entries by commas, or write them as a YAML list");
             }
             if (sources.put(topic, Audience.parse(halves[1])) != null) {
                 throw new IllegalArgumentException(
-                        "topic " + topic + " is listed twice: list all its sources in one rule");
+                        "topic " + topic + " is listed twice: list all its publishing members in one entry");
             }
         }
         return new TopicRules(sources);
@@ -118,7 +119,8 @@ public record TopicRules(Map<String, Audience> sources) {
     public static String checkTopic(String name) {
         checkText(name);
         if (Filters.hasWildcard(name)) {
-            throw invalid(name, "topic", "the wildcards + and # are only for rules and subscriptions");
+            throw invalid(
+                    name, "topic", "the wildcards + and # are only for the setting 'topics' and for subscriptions");
         }
         checkUnreserved(name);
         return name;

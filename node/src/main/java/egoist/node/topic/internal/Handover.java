@@ -128,7 +128,9 @@ final class Handover {
         } finally {
             if (!confirmed && queue.plainEnd() > reportEnd) {
                 links.warn(
-                        "", "leave", "no partner has confirmed some of the last published messages, which may be lost");
+                        "",
+                        "leave",
+                        "no neighbour has confirmed receiving some of the last published messages, which may be lost");
             }
         }
         return confirmed;

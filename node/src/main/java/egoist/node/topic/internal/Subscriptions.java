@@ -307,7 +307,7 @@ final class Subscriptions {
         run(() -> readers.stream()
                 .filter(reader ->
                         reader.needsRules && !reader.bindings.keySet().stream().allMatch(next::overlaps))
-                .forEach(reader -> reader.end("the topic is no longer in this node's rules")));
+                .forEach(reader -> reader.end("the topic is no longer in this node's setting 'topics'")));
     }
 
     /** Ends all subscriptions. Their readers still get what is queued. */

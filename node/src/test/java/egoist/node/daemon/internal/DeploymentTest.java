@@ -306,11 +306,11 @@ class DeploymentTest {
         try {
             Await.until("the second trial", () -> Files.size(calls) == 3, () -> at("late", "status"));
             int before = polls.get();
-            await("late", "status", "trial of Mine.java has not returned");
+            await("late", "status", "test run of Mine.java has not returned");
             assertTrue(polls.get() > before + 3, "the periodic work goes on during the trial");
-            at("late", "reload").has("earlier trial of Mine.java still runs");
+            at("late", "reload").has("earlier test run of Mine.java still runs");
             writePolicy("late", count + choice);
-            at("late", "reload").has("earlier trial of Mine.java still runs");
+            at("late", "reload").has("earlier test run of Mine.java still runs");
             deploy("--k=2").ends(0).has("switched: late, server\n");
             assertEquals("xxx", Files.readString(calls));
         } finally {
@@ -377,7 +377,7 @@ class DeploymentTest {
         deploy("--policy=chord").ends(2).has("only in studies");
         deploy("--metric=load").ends(2).has("carries only");
         deploy().ends(2).has("--check");
-        deploy("--policy=k-closest", "--k=1").ends(2).has("hidden members without links", "--force");
+        deploy("--policy=k-closest", "--k=1").ends(2).has("members behind a NAT or firewall without links", "--force");
         deploy("--check").has("nothing has been deployed");
         deploy("--policy=k-closest", "--k=1", "--force", "--wait=0").ends(0);
         await("server", "deploy --check --wait=0", "switched: a, b, server\n");

@@ -78,7 +78,7 @@ class DegreeNotesTest {
                      "withoutRelay": [{"id": "01"}], "lost": [{"id": "01", "cause": "no-tcp"}]}""".formatted(links));
             assertEquals(List.of(), DegreeNotes.unreached(PeerRecipe.bestResponse(6), status));
             assertEquals(List.of(), ReachNotes.warnings(status));
-            assertEquals(links > 0, ReachNotes.summary(status).contains("other members dial"));
+            assertEquals(links > 0, ReachNotes.summary(status).contains("other members can connect"));
         }
     }
 }

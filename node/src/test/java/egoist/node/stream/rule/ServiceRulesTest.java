@@ -133,7 +133,7 @@ class ServiceRulesTest {
                 "|80 -> a:1 via b:22|without a port",
                 "|80 -> a:1 via b or c|takes one member",
                 "|80 -> a:1 via b via c|takes one member",
-                "|80 -> a:1 via b or c:1|ends the rule",
+                "|80 -> a:1 via b or c:1|ends the entry",
                 "|80 -> a:1 via A|cannot relay to itself",
                 "|80 -> a:1 over b|'via RELAY'",
                 "|80 -> a:1 or a:1|listed twice"

@@ -75,7 +75,7 @@ class StreamRulesTest {
                 "99999 to all|is not a port from 1 to 65535",
                 "80=nowhere to all|'nowhere' is not a port",
                 "80 to all n1|stand alone",
-                "22 to admin 80 to guest|separate rules by commas",
+                "22 to admin 80 to guest|separate entries by commas",
                 "22 to admin; 80|'admin;' in",
                 "22 to *|'*' in '*' is not a member's name or id",
                 "22 to 10.0.0.7|is not a member's name or id",
@@ -100,7 +100,7 @@ class StreamRulesTest {
                 "5432 -> db1|a member and a port it exposes",
                 "5432 -> :80|a member and a port it exposes",
                 "0 -> db1:80|'0' is not a port",
-                "1 -> a:1 2 -> b:1|separate rules by commas",
+                "1 -> a:1 2 -> b:1|separate entries by commas",
                 "1 -> a:1 dircet|write 'direct', 'overlay' or 'via RELAY'",
                 "1 -> a:1, 1 -> b:1|127.0.0.1:1 leads to two services"
             })

@@ -32,11 +32,11 @@ class TopicRulesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    news                              | is not a topic with its sources
-                    news from                         | is not a topic with its sources
-                    news to n1                        | is not a topic with its sources
-                    news from n1, n2                  | is not a topic with its sources
-                    news from n1 metrics from n2      | separate rules by commas
+                    news                              | is not a topic with its publishing members
+                    news from                         | is not a topic with its publishing members
+                    news to n1                        | is not a topic with its publishing members
+                    news from n1, n2                  | is not a topic with its publishing members
+                    news from n1 metrics from n2      | separate entries by commas
                     news from n1, news from n2        | listed twice
                     news from all n1                  | stand alone
                     news from *                       | is not a member's name

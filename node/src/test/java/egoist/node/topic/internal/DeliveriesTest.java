@@ -117,7 +117,7 @@ class DeliveriesTest {
         deliveries.follow(TopicRules.parse("news from all"));
         assertTrue(logs.isOpen());
         assertEquals("n1 1", read(logs));
-        assertEquals("the topic is no longer in this node's rules", logs.endReason());
+        assertEquals("the topic is no longer in this node's setting 'topics'", logs.endReason());
         node.subscriptions.stop("stopped");
         assertEquals("stopped", news.endReason());
         assertThrows(IllegalStateException.class, () -> node.subscribe("news"));

@@ -119,7 +119,7 @@ final class FrameDecoder {
                 || index >= batch.chunks()
                 || frame.getData().size() != batch.chunkBytes(index)
                 || !header.getRoot().equals(HashTree.root(frame.getData(), index, batch.chunks(), frame.getProof()))) {
-            throw BadFrame.forged("a chunk that its source did not sign");
+            throw BadFrame.forged("a chunk that its publishing node did not sign");
         }
         if (sources.minAgeMillis(header.getClockMillis()) > retentionMillis) {
             counters.dropped("too-old");

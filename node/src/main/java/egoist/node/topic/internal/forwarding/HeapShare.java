@@ -25,7 +25,7 @@ public final class HeapShare {
     }
 
     static String warning(MessageSettings fitted) {
-        return "the heap holds only " + (fitted.totalBytes() >> 20) + " MiB of messages for partners, "
+        return "the heap holds only " + (fitted.totalBytes() >> 20) + " MiB of messages for neighbours, "
                 + (fitted.retainedBytes() >> 20) + " MiB of retained ones and " + (fitted.subscriberBytes() >> 20)
                 + " MiB of unread ones, which is less than configured; raise -Xmx";
     }

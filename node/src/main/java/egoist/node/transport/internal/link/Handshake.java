@@ -199,7 +199,7 @@ public final class Handshake {
         Optional<X509Certificate> successor = successors.apply(expired);
         String text = "the certificate of " + Identity.nameIn(expired) + " expired at "
                 + expired.getNotAfter().toInstant()
-                + (successor.isPresent() ? ", and it was sent the valid one that the authority has on record" : "");
+                + (successor.isPresent() ? ", and it was sent the valid one that the authority has issued" : "");
         Refused refused = new Refused(Reject.Reason.ADMISSION, text, false);
         Reject.Builder reject = reject(refused).toBuilder();
         successor.map(NodeRecords::encoded).ifPresent(reject::setCertificate);
@@ -308,7 +308,7 @@ public final class Handshake {
             KnownNode node =
                     context.verifier().check(hello.getRecord(), context.clock().latestMicros());
             if (!node.id().equals(id)) {
-                throw new Refused(Reject.Reason.ADMISSION, "presented another node's record", false);
+                throw new Refused(Reject.Reason.ADMISSION, "presented another node's address record", false);
             }
             clocks.met(hello, node, context.directory());
             return node;

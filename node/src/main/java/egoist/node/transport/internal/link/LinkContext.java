@@ -141,7 +141,7 @@ public record LinkContext(
             refuse(
                     directory.text(local),
                     reason,
-                    "a letter of a policy, or a request to a distant member, was dropped");
+                    "a message between policies, or a request to a distant member, was dropped");
         }
     }
 

@@ -60,7 +60,7 @@ public final class MessageStalls {
                                 NodeProblem.Cause.NETWORK,
                                 "connections for messages with " + names.apply(partner) + " have kept timing out since "
                                         + series.since
-                                        + ", although links reach it; the line probably drops large packets, so check its MTU"));
+                                        + ", although links reach it; the network probably drops large packets, so check its MTU"));
             }
         });
         return problems;

@@ -270,7 +270,9 @@ public final class LostMembers {
         if (isAlive(node.id())) {
             return member(node, loss, Cause.NO_PATH, "it is alive, but no path of links leads to it");
         }
-        String text = node.isHidden() ? "it is hidden, and does not answer" : "it does not answer at " + address;
+        String text = node.isHidden()
+                ? "it is behind a NAT or firewall, and does not answer"
+                : "it does not answer at " + address;
         return member(node, loss, Cause.NO_ANSWER, text);
     }
 

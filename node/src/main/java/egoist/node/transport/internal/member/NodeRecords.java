@@ -247,7 +247,7 @@ public final class NodeRecords {
      */
     public KnownNode check(SignedRecord signed, long nowMicros) throws BadRecord {
         if (signed.getSerializedSize() > MAX_RECORD) {
-            throw new BadRecord("a record of " + signed.getSerializedSize() + " bytes");
+            throw new BadRecord("an address record of " + signed.getSerializedSize() + " bytes");
         }
         NodeRecord record;
         List<Endpoint> endpoints = new ArrayList<>();
@@ -259,7 +259,7 @@ public final class NodeRecords {
                     .limit(MAX_ENDPOINTS - 1)
                     .forEach(address -> endpoints.add(new Endpoint(address.getHost(), address.getPort())));
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-            throw new BadRecord("a malformed record: " + e.getMessage());
+            throw new BadRecord("a malformed address record: " + e.getMessage());
         }
         byte[] publicKey = record.getPublicKey().toByteArray();
         boolean formed = publicKey.length == Signing.KEY_BYTES
@@ -268,10 +268,10 @@ public final class NodeRecords {
                 && record.getName().chars().noneMatch(Character::isISOControl)
                 && record.getPort() > 0;
         if (!formed) {
-            throw new BadRecord("a malformed record");
+            throw new BadRecord("a malformed address record");
         }
         if (Long.compareUnsigned(record.getIssuedMicros(), nowMicros + DAY_MICROS) > 0) {
-            throw new BadRecord("a record from the future");
+            throw new BadRecord("an address record from the future");
         }
         GlobalId id = GlobalId.ofKey(publicKey);
         if (credentials.denyList().denies(id)) {
@@ -281,7 +281,7 @@ public final class NodeRecords {
         admitted(signed, id);
         if (!Signing.verify(
                 publicKey, PURPOSE, overlay, payload, signed.getSignature().toByteArray())) {
-            throw new BadRecord("a record with a wrong signature");
+            throw new BadRecord("an address record with a wrong signature");
         }
         return new KnownNode(
                 id,
@@ -315,7 +315,7 @@ public final class NodeRecords {
         List<byte[]> proofs =
                 signed.getAdmissionsList().stream().map(ByteString::toByteArray).toList();
         if (!credentials.admits(proofs, domain(), signed.getPayload().toByteArray())) {
-            throw new BadRecord("a record made without the overlay key");
+            throw new BadRecord("an address record made without the overlay key");
         }
         return isCertified() ? certified(signed, id) : Instant.MAX;
     }
@@ -342,7 +342,7 @@ public final class NodeRecords {
             X509Certificate certificate = certificate(signed.getCertificate());
             NodeTrust trust = credentials.trust(overlay);
             if (!trust.check(certificate).equals(id)) {
-                throw new BadRecord("a record with another node's certificate");
+                throw new BadRecord("an address record with another node's certificate");
             }
             // TLS does not check this, so that the handshake can go on and give the removed member the reason.
             Revocation revocation = revocations.revocationOf(certificate);
@@ -351,7 +351,7 @@ public final class NodeRecords {
             }
             return trust.expiry(certificate);
         } catch (CertificateException e) {
-            throw new BadRecord("a record without a valid certificate: " + e.getMessage());
+            throw new BadRecord("an address record without a valid certificate: " + e.getMessage());
         }
     }
 

@@ -50,7 +50,7 @@ public final class Pairs {
     /** Thrown when two hidden members cannot connect to each other. */
     public static final class NoDirectRoute extends IOException {
         public NoDirectRoute() {
-            super("both nodes are hidden, and neither can dial the other");
+            super("both nodes are behind a NAT or firewall, and neither can connect to the other");
         }
     }
 

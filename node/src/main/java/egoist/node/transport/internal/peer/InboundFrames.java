@@ -211,7 +211,7 @@ public final class InboundFrames implements Connection.FrameReceiver {
         if (!lastTry && (overQuota || !session.check.unknown().isEmpty())) {
             hold(from, session, new Held(body, context.clock().nanos(), overQuota));
         } else if (overQuota) {
-            refuse(from, NamedPeers.OVER_QUOTA, "named too many peers whose records are unknown");
+            refuse(from, NamedPeers.OVER_QUOTA, "named too many peers whose address records are unknown");
         } else {
             if (!lastTry && !session.named.unknown().isEmpty()) {
                 requestRecords(from, session); // each record frees a part of the quota
@@ -292,7 +292,10 @@ public final class InboundFrames implements Connection.FrameReceiver {
     private @Nullable Announcement checked(Connection from, Session session, Announcement announcement) {
         GlobalId origin = context.directory().global(announcement.origin());
         if (session.check.unknown().contains(origin)) {
-            refuse(from, "announcement-unknown-origin", "sent an announcement of a node whose record is unknown");
+            refuse(
+                    from,
+                    "announcement-unknown-origin",
+                    "sent an announcement of a node whose address record is unknown");
             return null;
         }
         if (session.check.tooOften(origin)) {
@@ -315,7 +318,7 @@ public final class InboundFrames implements Connection.FrameReceiver {
 
     private void hold(Connection from, Session session, Held frame) {
         if (session.held.size() >= MAX_HELD || session.heldBytes + frame.body.length > MAX_HELD_BYTES) {
-            refuse(from, "held-frames", "sent too many frames about nodes whose records are unknown");
+            refuse(from, "held-frames", "sent too many frames about nodes whose address records are unknown");
             return;
         }
         session.held.add(frame);
