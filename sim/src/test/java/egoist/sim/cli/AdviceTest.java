@@ -106,6 +106,8 @@ class AdviceTest {
     static Stream<String> studies() {
         return Stream.of(
                 "UNSETTLED|seeds: 3; game.epochs: 4; policies: [{policy: sampled-best-response, sample: 3, epsilon: 0}]",
+                "UNSETTLED|game.epochs: 1; policies: [best-response]",
+                "UNSETTLED|game.epochs: 2; policies: [best-response]",
                 "UNSETTLED|mode: protocol; warmup: 0s; duration: 2m; sample: 10s; protocol.epoch: 30s; policies: [best-response]",
                 "FEW_SEEDS|seeds: 2; policies: [k-random, k-regular, best-response]",
                 "RING|k: 2; policies: [k-closest]",
@@ -255,6 +257,12 @@ class AdviceTest {
                 script.replace("[\"costs\"]", "[\"costs\", \"in_links\"]")
                         .replace("problem.nearest()", "[p for p in problem.nearest() if p not in problem.in_links]"));
         assertEquals("", note(lines, " %"));
+    }
+
+    @Test
+    void aShortGameWhoseLinksHaveStoppedChangingHasSettled() throws IOException {
+        assertEquals("", note(List.of("game.epochs: 1"), "not settled"));
+        assertEquals("", note(List.of("game.epochs: 2", "policies: [k-closest]"), "not settled"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.measure.internal.RecoveryMeasures;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.MessageAdvice;
+import egoist.sim.report.results.internal.Trend;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NoteKind;
@@ -66,7 +67,10 @@ record ValueNotes(Answer answer) {
                 .flatMap(remedy -> {
                     String start =
                             "the " + new AnswerText(answer).trendTitle(longest.get(0)) + " has not settled with ";
-                    String end = longest.get(0).trend().isHeuristic() ? " (a heuristic below five seeds)" : "";
+                    Trend trend = longest.get(0).trend();
+                    String end = trend.cutShort()
+                            ? " (a heuristic below three epochs)"
+                            : trend.isHeuristic() ? " (a heuristic below five seeds)" : "";
                     return note(NoteKind.UNSETTLED, applies, start, end)
                             .map(note -> note.advising(remedy.followedBy(" to give it more time")));
                 });

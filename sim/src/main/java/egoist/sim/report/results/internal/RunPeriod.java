@@ -75,10 +75,10 @@ public record RunPeriod(
         return lastFault > 0 && lastFault >= start;
     }
 
-    /** Returns the settings of a run of twice the length. It measures only the added time, unless that would miss a fault. */
+    /** Returns the settings of a run of twice the length, and long enough to show a trend. It measures only the added time, unless that would miss a fault. */
     public Remedy longer() {
         if (inGame) {
-            return Remedy.set("game.epochs", Math.round(2 * end));
+            return Remedy.set("game.epochs", Math.max(Math.round(2 * end), Trend.MIN_BLOCKS + 1));
         }
         long micros = 1000 * Math.round(1000 * end * speedUp);
         String duration = Durations.text(2 * micros);

@@ -12,10 +12,11 @@ import org.apache.commons.math3.stat.StatUtils;
  *
  * @param change what the figure would gain at its final pace if the run were twice as long; 0 if it has settled or only fluctuates
  * @param measured the samples that its mean covers
+ * @param cutShort whether a game has too few epochs to show a trend, and its links still changed in the last one
  */
-public record Trend(ResultColumn figure, double change, Series measured, RunPeriod period) {
+public record Trend(ResultColumn figure, double change, Series measured, RunPeriod period, boolean cutShort) {
     public static final Trend NONE =
-            new Trend(ResultColumn.COST, 0, Series.NONE, new RunPeriod(false, 0, 0, 0, 1, false));
+            new Trend(ResultColumn.COST, 0, Series.NONE, new RunPeriod(false, 0, 0, 0, 1, false), false);
 
     static final int MIN_BLOCKS = 3;
 
@@ -36,7 +37,7 @@ public record Trend(ResultColumn figure, double change, Series measured, RunPeri
 
     /** Returns whether the figure still moves at the end, or has moved for no fault's sake while it was measured. */
     public boolean isUnsettled() {
-        return change != 0 || (!period.hasFault() && measured.isShifted());
+        return cutShort || change != 0 || (!period.hasFault() && measured.isShifted());
     }
 
     /** Returns whether the samples stand for the given values. Those of a record do, although its mean covers all calls. */

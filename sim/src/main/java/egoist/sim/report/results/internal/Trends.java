@@ -66,7 +66,7 @@ final class Trends {
                 run -> readings(run, sampled, period));
         // A few penalties can hide the trend of all other pairs.
         return trend.change() == 0 && sampled.equals(COST)
-                ? new Trend(trend.figure(), of(PATH_COST, last).change(), trend.measured(), period)
+                ? new Trend(trend.figure(), of(PATH_COST, last).change(), trend.measured(), period, trend.cutShort())
                 : trend;
     }
 
@@ -121,8 +121,22 @@ final class Trends {
         }
         measured.values().removeIf(values -> values.length == 0);
         double further = (double) count * ends.size() / runs(treatment).size();
+        boolean cutShort = period.inGame()
+                && period.end() < Trend.MIN_BLOCKS
+                && runs(treatment).stream().anyMatch(this::endsWhileRewiring);
         return new Trend(
-                figure, Trend.change(new Series(ends), further, period.inGame()), new Series(measured), period);
+                figure,
+                Trend.change(new Series(ends), further, period.inGame()),
+                new Series(measured),
+                period,
+                cutShort);
+    }
+
+    private boolean endsWhileRewiring(Run run) {
+        List<Sample> all = samples(run);
+        return run.value(ResultColumn.UNCONVERGED) == 0
+                && !all.isEmpty()
+                && all.get(all.size() - 1).rewiredPeers() > 0;
     }
 
     /** The results also call a game at rest whose peers only close links, so its figure must have stopped too. */

@@ -45,7 +45,8 @@ class SentenceTest {
                         ResultColumn.COST,
                         treatment.widerIsBetter() ? 400 : -400,
                         new Series(Map.of()),
-                        new RunPeriod(true, 39, 40, 0, 1, false))
+                        new RunPeriod(true, 39, 40, 0, 1, false),
+                        false)
                 : Trend.NONE;
         return new Candidate(
                 treatment,
