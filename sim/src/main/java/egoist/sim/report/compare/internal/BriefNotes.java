@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Prints the short form of notes, so that they and the answer fit below a table. */
 public final class BriefNotes {
@@ -33,11 +34,9 @@ public final class BriefNotes {
 
     /** Returns as many notes as fit below a table. If they are more, the last line counts the rest. */
     public static String of(List<Note> notes, int columns) {
-        List<String> lines = lines(notes);
-        int shown = lines.size() <= MAX_NOTES ? lines.size() : MAX_NOTES - 1;
-        String rest =
-                shown == lines.size() ? "" : PREFIX + "--details prints " + (lines.size() - shown) + " more notes\n";
-        return Paragraphs.fitted(lines.subList(0, shown), columns) + rest;
+        List<String> lines = first(notes, notes.size() <= MAX_NOTES ? MAX_NOTES : MAX_NOTES - 1);
+        int rest = notes.size() - lines.size();
+        return Paragraphs.fitted(lines, columns) + (rest == 0 ? "" : PREFIX + more(rest));
     }
 
     /** Returns only the notes on settings without effect, which even the shortest form of an answer must keep. */
@@ -51,13 +50,25 @@ public final class BriefNotes {
      * a policy.
      */
     static String urgent(List<Note> notes, int columns) {
-        List<String> lines = lines(notes.stream()
-                .sorted(Comparator.comparing(note -> !ON_STUDY.contains(note.kind())))
-                .limit(MAX_URGENT)
-                .toList());
+        List<String> lines = first(
+                notes.stream()
+                        .sorted(Comparator.comparing(note -> !ON_STUDY.contains(note.kind())))
+                        .toList(),
+                MAX_URGENT);
         int rest = notes.size() - lines.size();
-        return Paragraphs.fitted(lines, columns)
-                + (rest == 0 ? "" : "--details prints " + rest + (rest == 1 ? " more note\n" : " more notes\n"));
+        return Paragraphs.fitted(lines, columns) + (rest == 0 ? "" : more(rest));
+    }
+
+    /** Returns the lines of the first notes, and of every later one on a setting without effect. */
+    private static List<String> first(List<Note> notes, int count) {
+        return lines(IntStream.range(0, notes.size())
+                .filter(i -> i < count || notes.get(i).kind() == NoteKind.NO_EFFECT)
+                .mapToObj(notes::get)
+                .toList());
+    }
+
+    private static String more(int count) {
+        return "--details prints " + count + (count == 1 ? " more note\n" : " more notes\n");
     }
 
     /** Returns a line for each note. */
