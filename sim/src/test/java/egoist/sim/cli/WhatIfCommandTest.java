@@ -90,6 +90,13 @@ class WhatIfCommandTest {
     }
 
     @Test
+    void theMarkdownTableNamesItsMode() {
+        String out = whatIf(measured.toString(), "-q", "--format=markdown").out();
+
+        assertTrue(out.startsWith("| ") && out.contains(", in mode game ("), out);
+    }
+
+    @Test
     void theAnswerOnAFileOrARecordingFitsAScreen() {
         String answer = whatIf(measured.resolve("delays.csv").toString(), "-q", "-j", "1")
                 .expect(ExitCodes.OK)

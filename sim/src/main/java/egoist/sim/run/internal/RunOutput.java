@@ -136,7 +136,13 @@ public final class RunOutput {
     }
 
     private String markdownResults() {
-        String costs = ResultTable.of(rows, ResultTable.Format.MARKDOWN, asked ? List.of() : answerNotes(), ranked)
+        // The caption follows the table, because scripts may expect the table in the first line.
+        String caption = table.filter(each -> !asked)
+                .map(AnswerTable::markdownCaption)
+                .orElse(mode.isEmpty() ? "" : "\nThese results are from " + mode + ".\n");
+        String costs = ResultTable.of(rows, ResultTable.Format.MARKDOWN, List.of(), ranked)
+                + caption
+                + AnswerTable.belowMarkdown(asked ? List.of() : answerNotes())
                 + ModeTables.of(run.modes(), ResultTable.Format.MARKDOWN, columns);
         return asked
                 ? table.orElseThrow().print(true, true, details, columns) + (details ? "\n" + costs : "")

@@ -394,11 +394,14 @@ public final class AnswerTable {
                 + summary.closing(BriefNotes.MAX_NOTES - notes.brief().size(), width);
     }
 
-    /** Returns the caption and the sentences of the answer as the last paragraphs of a Markdown text. */
+    /** Returns the caption as a paragraph below a Markdown table. */
+    public String markdownCaption() {
+        return "\n" + paragraphs(List.of(caption(""))).stripTrailing() + "\n";
+    }
+
+    /** Returns the sentences of the answer as the last paragraphs of a Markdown text. */
     public String markdownAnswer() {
-        return (paragraphs(List.of(caption(""))) + paragraphs(faults.brief()) + paragraphs(summary.sentences()))
-                        .stripTrailing()
-                + "\n";
+        return (paragraphs(faults.brief()) + paragraphs(summary.sentences())).stripTrailing() + "\n";
     }
 
     /** Returns the notes that matter as lines of text, and with {@code details} the others too. */
