@@ -6,6 +6,7 @@ import egoist.protocol.parameter.Registry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 
 /**
@@ -20,10 +21,12 @@ public final class Template {
     private static final int WIDTH = 110;
 
     private final Map<String, String> examples;
+    private final Set<String> disabled;
     private final List<String> lines = new ArrayList<>();
 
-    private Template(Map<String, String> examples) {
+    private Template(Map<String, String> examples, Set<String> disabled) {
         this.examples = examples;
+        this.disabled = disabled;
     }
 
     /**
@@ -33,7 +36,12 @@ public final class Template {
      * @param examples values by key, used instead of the default; a value may span several lines
      */
     public static String text(Format format, List<String> heading, Map<String, String> examples) {
-        Template template = new Template(examples);
+        return text(format, heading, examples, Set.of());
+    }
+
+    /** Returns the text of a valid configuration in which the keys with the names in {@code disabled} are commented out. */
+    public static String text(Format format, List<String> heading, Map<String, String> examples, Set<String> disabled) {
+        Template template = new Template(examples, disabled);
         template.lines.addAll(heading);
         template.keys(format.root().keys(), "", "");
         return String.join("\n", template.lines) + "\n";
@@ -56,7 +64,7 @@ public final class Template {
                 comment(indent, "", about(key));
                 entries(indent, key.shape().single());
                 String value = value(key);
-                boolean none = value.equals("...") || isOpenMap(key);
+                boolean none = value.equals("...") || isOpenMap(key) || disabled.contains(key.name());
                 String separator = value.startsWith("\n") ? ":" : ": ";
                 lines.add(indent + (none ? "#" : "") + key.name() + separator + value);
             }

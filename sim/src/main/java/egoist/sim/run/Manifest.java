@@ -72,6 +72,7 @@ public final class Manifest {
     private final List<Note> faultEffects;
     private final Map<String, List<Double>> massFailures = new LinkedHashMap<>();
     private final Optional<Map<String, Object>> deployFacts;
+    private final List<String> unusedNetwork;
     private final RunSpec spec;
     private final Sweep sweep;
     private final CellKeys keys;
@@ -97,6 +98,7 @@ public final class Manifest {
         this.paths = new ManifestPaths(directory);
         this.deployFacts = DeployFacts.of(sweep);
         this.faultEffects = sweep.faultEffects();
+        this.unusedNetwork = Unused.networkKeys(sweep, spec.selected(sweep));
         sweep.scenarios().forEach((point, scenario) -> {
             if (ScenarioChurn.hasTrace(scenario)) {
                 massFailures.put(
@@ -235,6 +237,7 @@ public final class Manifest {
         document.put("data_sha256", digests);
         document.put("programs", programs);
         document.put("network", network(scenario));
+        document.put("network_unused", unusedNetwork);
         document.put("churn", recorded ? "" : ChurnText.of(sweep.scenarios().values()));
         document.put("axes", sweep.axes());
         sweep.question().ifPresent(question -> document.put(Question.KEY, question.values()));

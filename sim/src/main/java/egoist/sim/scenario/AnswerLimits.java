@@ -254,10 +254,8 @@ final class AnswerLimits {
     }
 
     private static String whyNoEffect(Scenario scenario, List<UnusedRules.Rule> rules, String path, Axis axis) {
-        return rules.stream()
-                .filter(rule -> rule.whole() && rule.keys().matcher(path).matches())
+        return UnusedRules.ofWholeRun(rules, path)
                 .map(rule -> sentence(rule, axis))
-                .findFirst()
                 .orElseGet(() -> senders(scenario)
                         .filter(sender -> path.equals(sender.prefix + "forwarding.pieces")
                                 || path.equals(sender.prefix + "forwarding.piece-bytes"))

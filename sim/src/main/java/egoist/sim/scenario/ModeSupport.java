@@ -331,7 +331,10 @@ final class ModeSupport {
                 .refused(FIXED, FLOOD);
         row("`messages.repair: true`, the default", uses -> Stream.empty())
                 .within(messages)
-                .ignored("messages(?!\\.repair)\\..*", MessagesBlock.RUN_ALONE + " on the final links", GAME)
+                .ignored(
+                        "messages(?!\\.repair|.*forwarding\\.uplink-mbps)\\..*",
+                        MessagesBlock.RUN_ALONE + " on the final links",
+                        GAME)
                 .onlyIf(scenario -> scenario.messages().repair());
         row("`messages.repair: false`", uses -> uses.withMessages("messages.repair", not(Boolean::parseBoolean)))
                 .within(messages)

@@ -6,6 +6,7 @@ import egoist.config.Template;
 import egoist.protocol.annotation.Internal;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Generates the JSON Schema, the template and the key reference from {@link ScenarioFormat}.
@@ -17,6 +18,10 @@ public final class ScenarioSchema {
     private static final String PEERS = "50";
     private static final String DEGREES = "2..8";
     private static final String POLICIES = "[k-random, k-closest, best-response, full-mesh]";
+
+    /** The keys whose default follows other settings, or that change a study by being given at all. */
+    private static final Set<String> FITTED =
+            Set.of("duration", "warmup", "sample", "penalty", "repair", "forwarding", "deadline", "uplink-mbps");
 
     private static final String SHORT_TEMPLATE = """
         # yaml-language-server: $schema=%s
@@ -87,7 +92,8 @@ public final class ScenarioSchema {
                         "k",
                         DEGREES,
                         "policies",
-                        POLICIES));
+                        POLICIES),
+                FITTED);
     }
 
     /** Returns Markdown tables of every key and every registry entry. */

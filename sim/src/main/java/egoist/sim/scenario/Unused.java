@@ -1,11 +1,14 @@
 package egoist.sim.scenario;
 
+import egoist.config.ConfigReader;
+import egoist.config.GivenSetting;
 import egoist.config.Setting;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NoteKind;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,30 +28,30 @@ import java.util.stream.Stream;
 @Internal
 public final class Unused {
     /**
-     * The default values that the command {@code init --all} writes into a new scenario. The user did not choose these
-     * values, so they are not reported as having no effect.
+     * The keys that describe what is simulated. If a sweep has several modes, a reader expects these to apply in all, unlike
+     * {@code game.epochs} or {@code duration}, which say how one mode runs.
      */
-    private static final Map<String, String> TEMPLATE = Map.ofEntries(
-            Map.entry("duration", "1h"),
-            Map.entry("warmup", "10m"),
-            Map.entry("sample", "60s"),
-            Map.entry("join-over", "1s"),
-            Map.entry("decision", "100ms"),
-            Map.entry("engine", "quick"),
-            Map.entry("penalty", "0.0"),
-            Map.entry("preferences.model", "uniform"),
-            Map.entry("faults[0].fault", "none"),
-            Map.entry("network.latency.model", "geographic"),
-            Map.entry("network.jitter.model", "none"),
-            Map.entry("network.load.model", "synthetic"),
-            Map.entry("network.bandwidth.model", "synthetic"),
-            Map.entry("network.loss", "0.0"));
+    private static final Pattern CONDITIONS = UnusedRules.below("network|groups|messages|misbehaviour|preferences");
 
     private static final String NO_ADVICE = "; the simulation ran as if that were not set";
 
     private record Sentence(String subject, String advice) {}
 
-    private record Finding(Sentence sentence, Setting setting, boolean whole) {}
+    private record Finding(UnusedRules.Rule rule, Setting setting, RunKind kind) {
+        boolean isOfMode() {
+            return rule.subject().equals(kind.text)
+                    && CONDITIONS.matcher(setting.path()).matches();
+        }
+    }
+
+    /** Holds the default values, which are read only if a setting has no effect. */
+    private static final class Usual {
+        static final Map<String, String> VALUES = new ConfigReader(
+                        ScenarioFormat.of(ScenarioRegistries.standard()), section -> List.of())
+                .readGiven(GivenSetting.sets(List.of("k=1", "policies=k-random"))).orThrow().settings().stream()
+                        .filter(setting -> setting.origin().isDefault())
+                        .collect(Collectors.toMap(Setting::path, Setting::value));
+    }
 
     private Unused() {}
 
@@ -57,7 +62,7 @@ public final class Unused {
 
     /**
      * Returns the notes about settings that have no effect in a sweep. A setting counts as used if it has an effect
-     * for at least one combination of the swept values.
+     * for at least one combination of the swept values, except that each mode is judged separately on {@link #CONDITIONS}.
      */
     public static List<String> notes(Sweep sweep) {
         return notes(sweep.base(), sweep.scenarios().values());
@@ -72,6 +77,19 @@ public final class Unused {
                         leftOut(sweep.base(), points), ignored(points, Setting::path, NO_ADVICE), sweep.questionNotes())
                 .flatMap(List::stream)
                 .map(NoteKind.NO_EFFECT::note)
+                .toList();
+    }
+
+    /** Returns the keys of the network, given or not, that have no effect at any of some points of a sweep. */
+    public static List<String> networkKeys(Sweep sweep, Collection<Scenario> points) {
+        List<List<UnusedRules.Rule>> rules =
+                points.stream().map(UnusedRules::of).toList();
+        return sweep.base().settings().stream()
+                .map(Setting::path)
+                .filter(path -> path.startsWith("network.")
+                        && rules.stream()
+                                .allMatch(each ->
+                                        UnusedRules.ofWholeRun(each, path).isPresent()))
                 .toList();
     }
 
@@ -100,27 +118,33 @@ public final class Unused {
      */
     private static List<String> ignored(Collection<Scenario> points, Function<Setting, String> name, String otherwise) {
         List<Finding> findings = new ArrayList<>();
-        Set<String> used = new HashSet<>();
+        Map<String, Set<RunKind>> users = new HashMap<>();
         for (Scenario point : points) {
             List<UnusedRules.Rule> rules = UnusedRules.of(point);
+            RunKind kind = RunKind.of(point);
             for (Setting setting : point.settings()) {
                 if (!setting.origin().isDefault()) {
-                    List<Finding> found = findings(setting, rules);
-                    if (found.stream().noneMatch(Finding::whole)) {
-                        used.add(setting.path());
+                    List<UnusedRules.Rule> reasons = reasons(setting, rules);
+                    if (reasons.stream().noneMatch(UnusedRules.Rule::whole)) {
+                        users.computeIfAbsent(setting.path(), path -> new HashSet<>())
+                                .add(kind);
                     }
-                    if (!setting.value().equals(TEMPLATE.get(setting.path()))) {
-                        findings.addAll(found);
+                    // A file that only spells out a default, as that of init --all does, has asked for nothing.
+                    if (!reasons.isEmpty() && !setting.value().equals(Usual.VALUES.get(setting.path()))) {
+                        reasons.forEach(rule -> findings.add(new Finding(rule, setting, kind)));
                     }
                 }
             }
         }
         Map<Sentence, Set<String>> keys = new LinkedHashMap<>();
         for (Finding finding : findings) {
-            Setting setting = finding.setting;
-            if (!finding.whole || !used.contains(setting.path())) {
-                keys.computeIfAbsent(finding.sentence, sentence -> new LinkedHashSet<>())
-                        .add(name.apply(setting));
+            UnusedRules.Rule rule = finding.rule;
+            Set<RunKind> kinds = users.getOrDefault(finding.setting.path(), Set.of());
+            boolean inOneMode = !kinds.isEmpty() && finding.isOfMode() && !kinds.contains(finding.kind);
+            if (!rule.whole() || kinds.isEmpty() || inOneMode) {
+                String advice = inOneMode && rule.advice().isEmpty() ? "only the other simulations do" : rule.advice();
+                keys.computeIfAbsent(new Sentence(rule.subject(), advice), sentence -> new LinkedHashSet<>())
+                        .add(name.apply(finding.setting));
             }
         }
         List<String> notes = new ArrayList<>();
@@ -129,16 +153,13 @@ public final class Unused {
         return notes;
     }
 
-    /**
-     * Returns the reasons why a setting has no effect. If the whole run ignores the setting, only the first reason is
-     * returned; otherwise there is one reason for each part of the run that ignores the setting.
-     */
-    private static List<Finding> findings(Setting setting, List<UnusedRules.Rule> rules) {
-        List<Finding> found = rules.stream()
-                .filter(rule -> rule.keys().matcher(setting.path()).matches())
-                .map(rule -> new Finding(new Sentence(rule.subject(), rule.advice()), setting, rule.whole()))
-                .toList();
-        return found.stream().filter(Finding::whole).findFirst().map(List::of).orElse(found);
+    /** Returns the reason why the whole run ignores a setting, or else one reason for each part of the run that does. */
+    private static List<UnusedRules.Rule> reasons(Setting setting, List<UnusedRules.Rule> rules) {
+        return UnusedRules.ofWholeRun(rules, setting.path())
+                .map(List::of)
+                .orElseGet(() -> rules.stream()
+                        .filter(rule -> rule.keys().matcher(setting.path()).matches())
+                        .toList());
     }
 
     private static List<String> droppedDegrees(Scenario scenario) {

@@ -6,9 +6,6 @@ import egoist.protocol.parameter.Parameter;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.policy.internal.RingSetting;
-import egoist.sim.application.Application;
-import egoist.sim.application.graph.Eclipse;
-import egoist.sim.application.graph.GraphMeasures;
 import egoist.sim.application.propagation.Propagation;
 import egoist.sim.group.internal.Group;
 import egoist.sim.messages.internal.MessageLoad;
@@ -21,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,9 +30,6 @@ import java.util.stream.Stream;
 final class UnusedRules {
     private static final Set<String> BUILT_IN_METRICS = Set.of("delay", "load", "bandwidth");
 
-    /** The number of peers above which the application broadcast measures nothing. */
-    private static final int MAX_BROADCAST_PEERS = 200;
-
     private final Scenario scenario;
     private final Map<String, String> values;
     private final List<Rule> rules = new ArrayList<>();
@@ -43,10 +38,14 @@ final class UnusedRules {
      * A set of keys that have no effect.
      *
      * @param subject the part of the run that ignores them, as the subject of a sentence
-     * @param advice what to set instead; may be empty
+     * @param advice a <em>hint</em> on how to give them an effect, which starts with "set", or else an explanation; may be empty
      * @param whole whether the whole run ignores them, rather than one of its parts
      */
-    record Rule(Pattern keys, String subject, String advice, boolean whole) {}
+    record Rule(Pattern keys, String subject, String advice, boolean whole) {
+        boolean hasHint() {
+            return advice.startsWith("set ");
+        }
+    }
 
     private UnusedRules(Scenario scenario) {
         this.scenario = scenario;
@@ -69,10 +68,24 @@ final class UnusedRules {
         rules.policies();
         rules.groups();
         for (int i = 0; i < scenario.applications().size(); i++) {
-            rules.application(
-                    "applications[" + i + "].", scenario.applications().get(i));
+            ApplicationUnusedRules.add(rules, scenario, i);
         }
         return rules.rules;
+    }
+
+    /**
+     * Returns why the whole run ignores a key. A hint must remove all reasons, so several hints are joined, and a reason
+     * without a hint replaces those that have one.
+     */
+    static Optional<Rule> ofWholeRun(List<Rule> rules, String path) {
+        List<Rule> reasons = rules.stream()
+                .filter(rule -> rule.whole && rule.keys.matcher(path).matches())
+                .toList();
+        String hints = reasons.stream().map(Rule::advice).distinct().collect(Collectors.joining(", and "));
+        return reasons.stream()
+                .filter(rule -> !rule.hasHint())
+                .findFirst()
+                .or(() -> reasons.stream().findFirst().map(first -> new Rule(first.keys, first.subject, hints, true)));
     }
 
     private void mode() {
@@ -82,6 +95,10 @@ final class UnusedRules {
                 .map(row -> row.notes.get(kind))
                 .filter(Objects::nonNull)
                 .forEach(rules::add);
+        // A hint on how to enable these would lead to an error.
+        unless(!scenario.floods(), kind.text, "messages", "");
+        unless(!scenario.partialViews(), kind.text, "misbehaviour", "");
+        unless(scenario.simulated(), kind.text, "misbehaviour.(deny|displace)", "");
         unless(
                 scenario.game().large(Collections.max(scenario.peers())),
                 (scenario.partialViews() ? "an overlay of" : "mode game with") + " at most 'game.exact-up-to' peers",
@@ -120,7 +137,7 @@ final class UnusedRules {
                     is("network.latency.choose", "virtual"),
                     "this run",
                     "network.latency.(access|counts-name|counts-value)",
-                    "it needs 'network.latency.choose: virtual'");
+                    "set 'network.latency.choose: virtual'");
         }
         unless(
                 !is("network.latency.choose", "first"),
@@ -133,19 +150,15 @@ final class UnusedRules {
         unless(
                 scenario.messages().publishes(),
                 "a run without messages",
-                "messages\\.(?!(classes\\.[^.]+\\.)?rate).*",
+                "messages\\.(?!rate|classes\\.).*",
                 "set 'messages.rate'");
         messageClasses();
         unless(
-                !scenario.publishes(),
+                false,
                 "the block messages",
                 "messages\\.(classes\\.[^.]+\\.)?forwarding\\.uplink-mbps",
                 "trees use the rates that peers announce; see a group's 'announced-uplink-mbps'");
-        unless(
-                scenario.publishes(),
-                "a run without messages",
-                "groups\\.[^.]+\\.relays-messages",
-                "set 'messages.rate'");
+        unless(scenario.publishes(), "a run without messages", "groups\\.[^.]+\\.relays-messages", hintToPublish());
         unless(
                 scenario.publishes()
                         && scenario.messages().published().values().stream()
@@ -179,6 +192,12 @@ final class UnusedRules {
         }
     }
 
+    private String hintToPublish() {
+        String rate = scenario.messages().publishes() ? "" : "set 'messages.rate'";
+        String repair = scenario.simulated() || !scenario.messages().repair() ? "" : "set 'messages.repair: false'";
+        return rate + (rate.isEmpty() || repair.isEmpty() ? "" : ", and ") + repair;
+    }
+
     private void messageClasses() {
         Map<String, MessageLoad> classes = scenario.messages().classes();
         classes.forEach((name, load) -> unless(
@@ -200,7 +219,7 @@ final class UnusedRules {
     }
 
     /** Records the faults that spreading messages do not meet. */
-    private void controlFaults(String subject) {
+    void controlFaults(String subject) {
         for (int i = 0; i < scenario.faults().size(); i++) {
             String key = "faults[" + i + "].fault";
             if (is(key, "duplicate") || is(key, "drift")) {
@@ -227,12 +246,12 @@ final class UnusedRules {
                 !noneMisbehaves,
                 "a run in which no peer misbehaves",
                 keys,
-                "'misbehaviour.share' must cover at least one peer");
+                "set 'misbehaviour.share' to cover at least one peer");
         unless(
-                how.happens(),
+                how.costFactor() != 1 || how.hidden() > 0 || !how.relays() || how.needsMessages(),
                 "a run in which no peer misbehaves",
                 keys,
-                "set 'cost-factor', 'hide', 'deny', 'displace' or 'relay'");
+                "set a way to misbehave, such as 'misbehaviour.cost-factor: 2'");
         boolean audits = !is("misbehaviour.audit", "none");
         unless(audits, "a run without an audit", "misbehaviour.tolerance", "set 'misbehaviour.audit'");
         unless(!audits, "a run with 'misbehaviour.audit'", "protocol.audit(-tolerance)?", "");
@@ -351,7 +370,7 @@ final class UnusedRules {
                 sized || scenario.publishes(),
                 "a run without the size of a message",
                 "groups\\.[^.]+\\.(up|down)link-mbps",
-                "set 'messages.rate'");
+                hintToPublish());
         List<Group> all = scenario.groups().all();
         unless(
                 all.isEmpty() || all.stream().anyMatch(group -> group.policy() == null),
@@ -372,69 +391,17 @@ final class UnusedRules {
         }
     }
 
-    private void application(String prefix, Application application) {
-        String name = values.getOrDefault(prefix + "application", "none");
-        String subject = "the application " + name;
-        if (name.equals("propagation")) {
-            unless(
-                    Double.parseDouble(values.getOrDefault(prefix + "message-kbytes", "0")) > 0,
-                    "a message without a size",
-                    Pattern.quote(prefix) + "((up|down)link(-mbps|s)|sending|slow-start)",
-                    "set 'message-kbytes'");
-            boolean ruled = values.containsKey(prefix + "forwarding.rule");
-            unless(!ruled, "a message with a 'forwarding' rule", Pattern.quote(prefix) + "relay", "");
-            controlFaults(subject);
-            partly(subject, "network.bandwidth", "it sends at its own 'uplink-mbps'");
-            if (!is("preferences.model", "stake")) {
-                partly(
-                        subject,
-                        "preferences",
-                        "it weights peers only by 'preferences.model: stake' and its own 'power'");
-            }
-        } else if (!name.equals("none")) {
-            if (application instanceof GraphMeasures graph) {
-                unless(
-                        graph.measures("removal"),
-                        "a run without the measures of removal",
-                        Pattern.quote(prefix) + "removed",
-                        "");
-            }
-            if (application instanceof GraphMeasures || application instanceof Eclipse) {
-                partly(
-                        subject,
-                        "misbehaviour.relay|groups\\.[^.]+\\.misbehaviour.relay",
-                        "it counts paths as if all peers relayed");
-            }
-            partly(
-                    subject,
-                    "(network|groups\\.[^.]+).loss|faults",
-                    "it measures the final links, without loss or faults");
-            if (!name.equals("updates")) {
-                partly(subject, "preferences|groups\\.[^.]+\\.weight", "all pairs have the same weight");
-            }
-            if (name.equals("broadcast") && Collections.max(scenario.peers()) > MAX_BROADCAST_PEERS) {
-                partly(
-                        "a run of more than " + MAX_BROADCAST_PEERS + " peers",
-                        Pattern.quote(prefix + "application"),
-                        "broadcast would take too long");
-            }
-            if (name.matches("multipath|broadcast")) {
-                partly(subject, "groups\\.[^.]+\\.(up|down)link-mbps", "it sends at the rates of 'network.bandwidth'");
-            }
-        }
-    }
-
     /**
      * Records that the given keys have no effect in the scenario, unless {@code used} is true. The same applies to all
      * keys nested below the given keys.
      */
-    private void unless(boolean used, String subject, String keys, String advice) {
+    void unless(boolean used, String subject, String keys, String advice) {
         if (!used) {
             rules.add(new Rule(below(keys), subject, advice, true));
         }
     }
 
-    private void partly(String subject, String keys, String advice) {
+    void partly(String subject, String keys, String advice) {
         rules.add(new Rule(below(keys), subject, advice, false));
     }
 

@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.internal.Terminal;
+import egoist.config.Checked;
+import egoist.config.Problem;
 import egoist.sim.cli.Run;
 import egoist.sim.result.internal.Note;
+import egoist.sim.run.internal.DefaultQuestion;
 import egoist.sim.scenario.EverySettingTest.Leaf;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -24,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -38,6 +42,8 @@ class IgnoredSettingsTest {
 
     @TempDir
     private Path folder;
+
+    private final ScenarioReader reader = new ScenarioReader();
 
     /** Overrides that give a key a value of its own, and the scenario that results. */
     private record Change(String key, List<String> overrides, Sweep sweep) {}
@@ -70,9 +76,7 @@ class IgnoredSettingsTest {
         return Stream.of(EverySettingTest.context(leaf), leaf.selection())
                 .flatMap(context -> values.stream()
                         .map(value -> EverySettingTest.with(context, List.of(leaf.path() + "=" + value))))
-                .flatMap(overrides -> Stream.ofNullable(new ScenarioReader()
-                                .readSweep(folder.resolve("s.yaml"), scenario(kind), overrides, folder)
-                                .value())
+                .flatMap(overrides -> Stream.ofNullable(read(kind, overrides).value())
                         .filter(sweep -> RunKind.of(sweep.base()) == kind && row.noted.test(sweep.base()))
                         .map(sweep -> new Change(leaf.path(), overrides, sweep)))
                 .findFirst();
@@ -167,6 +171,12 @@ class IgnoredSettingsTest {
     }
 
     private static Run execute(List<String> command, int columns) {
+        Run run = attempt(command, columns);
+        assertEquals(0, run.code(), command + ": " + run.err());
+        return run;
+    }
+
+    private static Run attempt(List<String> command, int columns) {
         String[] arguments = command.toArray(String[]::new);
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
@@ -174,7 +184,6 @@ class IgnoredSettingsTest {
                 .setOut(new Terminal(out, columns))
                 .setErr(new Terminal(err, columns))
                 .execute(arguments);
-        assertEquals(0, code, command + ": " + err);
         return new Run(code, out.toString(), err.toString());
     }
 
@@ -190,11 +199,181 @@ class IgnoredSettingsTest {
                 "-q",
                 "--out=" + folder.resolve("out"));
 
-        assertFalse(execute(run, 80).out().contains("does not use"));
+        assertFalse(execute(run, 80).out().contains("does not use duration"));
+        assertFalse(execute(EverySettingTest.with(run, List.of("--only=mode=protocol")), 80)
+                .out()
+                .contains("does not use"));
         assertTrue(names(
                 execute(EverySettingTest.with(run, List.of("--only=mode=game")), 80)
                         .out(),
                 RunKind.GAME,
-                "network.loss"));
+                "duration"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        network.loss  | mode=game,protocol; network.loss=0.05
+        network.loss  | sweep={mode: [protocol, game], network.loss: [0, 0.05]}
+        groups.g.loss | mode=game,protocol; groups.g={count: 2, loss: 0.05}
+        messages.rate | mode=game,protocol; messages.rate=0.5
+        """)
+    void aConditionThatOneOfSeveralModesIgnoresIsNamed(String key, String overrides) throws IOException {
+        String said = execute(List.of("compare", results("a", RunKind.PROTOCOL, overrides)), 80)
+                .out();
+
+        assertTrue(names(said, RunKind.GAME, key), said);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        true  | GAME     | network.loss=0.05
+        true  | PROTOCOL | network.load=constant
+        false | PROTOCOL | network.loss=0.05
+        false | GAME     | network.latency=euclidean
+        """)
+    void onlyASettingWithAnEffectMakesTwoNetworksDiffer(boolean paired, RunKind kind, String override)
+            throws IOException {
+        String plain = results("a", kind, "seeds=2");
+        String changed = results("b", kind, override);
+
+        for (List<String> command : List.of(List.of("compare", plain, changed), List.of("compare", changed, plain))) {
+            String said = attempt(command, 80).out();
+            assertEquals(paired, said.contains("paired seed by seed"), said);
+        }
+    }
+
+    private String results(String name, RunKind kind, String overrides) throws IOException {
+        String file =
+                Files.writeString(folder.resolve("s.yaml"), scenario(kind)).toString();
+        String out = folder.resolve(name).toString();
+        List<String> sets = Stream.of(overrides.split("; ", -1))
+                .map(each -> "--set=" + each)
+                .toList();
+        execute(EverySettingTest.with(List.of("run", file, "--out", out), sets), 80);
+        return out;
+    }
+
+    /** A key without a note has an effect, as {@link EverySettingTest} shows. */
+    @ParameterizedTest
+    @EnumSource(RunKind.class)
+    void followingAHintGivesTheKeyAnEffect(RunKind kind) {
+        List<String> faults = new ArrayList<>();
+        int followed = 0;
+        for (Leaf leaf : EverySettingTest.leaves()) {
+            for (List<String> overrides : incompleteChanges(leaf)) {
+                Optional<UnusedRules.Rule> rule =
+                        whyIgnored(read(kind, overrides), leaf).filter(UnusedRules.Rule::hasHint);
+                if (rule.isPresent()) {
+                    followed++;
+                    Checked<Sweep> after = read(
+                            kind,
+                            EverySettingTest.with(
+                                    overrides, settingsIn(rule.get().advice())));
+                    boolean works = after.ok()
+                            ? whyIgnored(after, leaf).isEmpty()
+                            : after.problems().stream().allMatch(problem -> blamesGivenValue(problem, overrides));
+                    if (!works) {
+                        faults.add(overrides + ": " + rule.get().advice() + " "
+                                + after.problems().stream()
+                                        .map(Problem::message)
+                                        .toList());
+                    }
+                }
+            }
+        }
+        assertEquals("", String.join("\n", faults));
+        assertEquals(kind == RunKind.FLOOD, followed == 0);
+    }
+
+    /** The values for messages are checked only once there are messages, so a hint may uncover a mistake that was there before. */
+    private static boolean blamesGivenValue(Problem problem, List<String> overrides) {
+        String key = problem.path().replaceFirst("\\.rule$", "");
+        return key.matches("(messages|groups).*") && overrides.stream().anyMatch(override -> override.startsWith(key));
+    }
+
+    /** Returns changes of a key alone, and with each one of the settings that it needs. */
+    private static List<List<String>> incompleteChanges(Leaf leaf) {
+        List<String> values = EverySettingTest.values(leaf);
+        if (values.isEmpty() || values.contains("exempt") || leaf.id().startsWith("policies/")) {
+            return List.of();
+        }
+        String change = leaf.path() + "=" + values.get(0);
+        return Stream.concat(
+                        Stream.of(List.of(change)),
+                        EverySettingTest.context(leaf).stream().map(needed -> List.of(needed, change)))
+                .map(overrides -> EverySettingTest.with(leaf.selection(), overrides))
+                .toList();
+    }
+
+    private static List<String> settingsIn(String hint) {
+        return Pattern.compile("'([^']+)'")
+                .matcher(hint)
+                .results()
+                .map(quoted -> switch (quoted.group(1)) {
+                    case "messages.rate", "misbehaviour.share" -> quoted.group(1) + "=0.5";
+                    case "misbehaviour.audit", "protocol.audit" -> quoted.group(1) + "=far-end";
+                    case "rate" -> "messages.classes.g.rate=0.5";
+                    case "message-kbytes" -> "applications[0].message-kbytes=100";
+                    default -> quoted.group(1).replace(": ", "=");
+                })
+                .toList();
+    }
+
+    private Checked<Sweep> read(RunKind kind, List<String> overrides) {
+        return reader.readSweep(folder.resolve("s.yaml"), scenario(kind), overrides, folder);
+    }
+
+    private static Optional<UnusedRules.Rule> whyIgnored(Checked<Sweep> sweep, Leaf leaf) {
+        return Optional.ofNullable(sweep.value())
+                .flatMap(read -> UnusedRules.ofWholeRun(UnusedRules.of(read.base()), leaf.path()));
+    }
+
+    @Test
+    void bothScenariosOfInitDescribeTheSameStudyAfterAnyChange() {
+        String brief = ScenarioSchema.shortTemplate("mine", "");
+        String whole = ScenarioSchema.template("mine", "");
+        List<List<String>> changes = new ArrayList<>(List.of(
+                List.of("peers=9"),
+                List.of("duration=40s", "messages.rate=1"),
+                List.of("warmup=2h"),
+                List.of("churn=exponential"),
+                List.of("messages.rate=1", "messages.forwarding=turbine"),
+                List.of("messages.rate=1", "protocol.view=partial")));
+        EverySettingTest.leaves().stream()
+                .filter(leaf -> leaf.selection().isEmpty())
+                .forEach(leaf -> incompleteChanges(leaf).stream().limit(1).forEach(changes::add));
+        for (String mode : Mode.names()) {
+            for (List<String> change : changes) {
+                List<String> overrides =
+                        EverySettingTest.with(List.of("mode=" + mode, "seeds=1", "k=2", "policies=k-random"), change);
+                assertEquals(study(brief, overrides), study(whole, overrides), overrides::toString);
+            }
+        }
+    }
+
+    /** Returns the errors of a scenario, or else its settings, its notes and what it ranks by. */
+    private List<?> study(String text, List<String> overrides) {
+        Checked<Sweep> read = reader.readSweep(folder.resolve("s.yaml"), text, overrides, folder);
+        if (!read.ok()) {
+            return read.problems().stream().map(Problem::message).sorted().toList();
+        }
+        Sweep sweep = read.orThrow();
+        return List.of(
+                sweep.base().settings().stream()
+                        .map(setting -> setting.path() + "=" + setting.value())
+                        .filter(setting -> !setting.equals("measures=[]"))
+                        .toList(),
+                Note.texts(Unused.stored(sweep, sweep.scenarios().values())),
+                DefaultQuestion.of(sweep));
+    }
+
+    @Test
+    void aKeyThatHoldsItsDefaultGetsNoNote() {
+        String enabled = ScenarioSchema.template("mine", "").replaceAll("(?m)^( *)#(?=[a-z])(?!.*\\.\\.\\.$)", "$1");
+
+        assertEquals(
+                List.of(),
+                Unused.notes(reader.readSweep(folder.resolve("s.yaml"), enabled, List.of(), folder)
+                        .orThrow()));
     }
 }

@@ -42,6 +42,8 @@ final class RunWorlds {
         manifest.path("network")
                 .properties()
                 .forEach(each -> network.put(each.getKey(), each.getValue().asString("")));
+        // A run that ignores a key would have had the same results with the other run's value.
+        manifest.path("network_unused").forEach(key -> network.remove(key.asString("")));
         // A file of links belongs to a policy, and may be the very change that is compared.
         List<String> ofPolicies = manifest.path("data")
                 .valueStream()
