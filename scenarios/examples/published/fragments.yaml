@@ -8,7 +8,7 @@ policies: [random-regular]
 seeds: 3
 network:
   latency: {model: matrix, file: equal-delays.csv, kind: one-way, choose: virtual, access: 1us}
-game: {epochs: 1, warmup-epochs: 0, measure-epochs: 1}
+game: {epochs: 2, warmup-epochs: 0, measure-epochs: 1}
 applications:
   application: propagation
   sources: 3

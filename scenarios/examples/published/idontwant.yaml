@@ -8,7 +8,7 @@ policies: [random-regular]
 seeds: 2
 network:
   latency: {model: matrix, file: five-classes.csv, kind: one-way, choose: virtual, access: 1us}
-game: {epochs: 1, warmup-epochs: 0, measure-epochs: 1, exact-up-to: 1000, sources: 10}
+game: {epochs: 2, warmup-epochs: 0, measure-epochs: 1, exact-up-to: 1000, sources: 10}
 applications:
   - &without
     application: propagation
