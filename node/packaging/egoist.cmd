@@ -48,6 +48,9 @@ set "_egoist_rest=%_egoist_rest:+UseG1GC=%"
 set "_egoist_rest=%_egoist_rest:+UseZGC=%"
 set "_egoist_rest=%_egoist_rest:+UseShenandoahGC=%"
 set "_egoist_rest=%_egoist_rest:+UseEpsilonGC=%"
+rem A file of options may choose a collector too.
+set "_egoist_rest=%_egoist_rest: @=%"
+set "_egoist_rest=%_egoist_rest:VMOptionsFile=%"
 if "%_egoist_module%"=="sim" goto sim
 set _egoist_options="@%_egoist_home%\node\packaging\egoist-node.options"
 set "_egoist_rest=%_egoist_rest:-Xms=%"

@@ -130,6 +130,11 @@ class LauncherTest extends LauncherFixture {
                     .output();
             assertTrue(arguments.contains("-jar") && !arguments.contains("UseParallelGC"), arguments);
         }
+        for (String file : List.of("@options.txt", "-XX:VMOptionsFile=options.txt")) {
+            String arguments = shell("JDK_JAVA_OPTIONS=" + file + " project/egoist sim list")
+                    .output();
+            assertTrue(arguments.contains("-jar") && !arguments.contains("GC"), arguments);
+        }
     }
 
     @Test
