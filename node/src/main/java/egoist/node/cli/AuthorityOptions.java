@@ -2,11 +2,13 @@ package egoist.node.cli;
 
 import egoist.cli.UserError;
 import egoist.node.config.NodeConfig;
+import egoist.node.config.internal.ConfigSource;
 import egoist.node.fleet.internal.KeyFiles;
 import egoist.node.fleet.internal.LocalAuthority;
 import egoist.text.internal.Shell;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -33,11 +35,19 @@ final class AuthorityOptions {
     LocalAuthority load(Path file, NodeConfig config, PrintWriter err) throws IOException {
         Path folder = Objects.requireNonNullElse(directory, file.resolveSibling("ca"));
         new KeyFiles(folder, "ca").warnIfExposed(passwordFile, err);
-        return new LocalAuthority(folder, passwordFile, config);
+        return new LocalAuthority(
+                folder,
+                passwordFile,
+                ConfigSource.configOption(Files.exists(file) ? file : null) + arguments(),
+                config);
     }
 
     /** Returns these options for another command line, each after a blank. */
     String arguments() {
+        return arguments(directory, passwordFile);
+    }
+
+    static String arguments(@Nullable Path directory, @Nullable Path passwordFile) {
         return (directory == null ? "" : " --ca " + Shell.word(directory))
                 + (passwordFile == null ? "" : " --ca-password-file " + Shell.word(passwordFile));
     }

@@ -188,6 +188,8 @@ public final class CaRenewCommand implements Callable<Integer> {
     private void report(CertificateAuthority authority, AuthorityFolder folder, X509Certificate renewed, String copy) {
         CaCreateCommand.noteExpiry(authority, renewed, spec.commandLine().getErr());
         Instant end = authority.expiry(renewed);
+        String options = AuthorityOptions.arguments(
+                authorityDirectory.equals(Path.of("ca")) ? null : authorityDirectory, authorityPasswordFile);
         // Only the member could put a shorter certificate into effect, so the longest one counts.
         String term = folder.certificates(name).stream()
                 .filter(one -> one.getPublicKey().equals(renewed.getPublicKey()) && !folder.isRevoked(one))
@@ -196,7 +198,7 @@ public final class CaRenewCommand implements Callable<Integer> {
                 .max(Instant::compareTo)
                 .map(last ->
                         "admitted until " + last + " by its earlier certificate. A renewal cannot shorten that; to end"
-                                + " its access sooner, run 'egoist node remove " + name
+                                + " its access sooner, run 'egoist node remove " + name + options
                                 + "'. The new certificate ends at " + end)
                 .orElse("valid until " + end);
         spec.commandLine()

@@ -181,6 +181,13 @@ final class InviteCommand implements Callable<Integer> {
                 authorityDirectory, NodeSetup.file(options).resolveSibling("ca"));
     }
 
+    /** Returns the options with which a later command finds the same node and authority. */
+    private String locatingOptions() {
+        Path file = NodeSetup.file(options);
+        return ConfigSource.configOption(Files.exists(file) ? file : null)
+                + AuthorityOptions.arguments(authorityDirectory, authorityPasswordFile);
+    }
+
     /** Founds an overlay and prints a token for it. */
     private void found(NodeConfig given) throws IOException, GeneralSecurityException, InterruptedException {
         try (NodeSetup setup = new NodeSetup(options, err(), PackageLayout.SYSTEM)) {
@@ -400,6 +407,7 @@ final class InviteCommand implements Callable<Integer> {
                         "note: that is not a public address; to invite a machine from another network, run"
                                 + " 'egoist node invite --advertise PUBLIC_ADDRESS"
                                 + (guest == null ? "" : " --for " + guest)
+                                + locatingOptions()
                                 + "'");
             }
             return invitation.token();
@@ -425,7 +433,7 @@ final class InviteCommand implements Callable<Integer> {
             throw new UserError("this overlay does not use certificates: omit --for"
                     + (authorityDirectory == null ? "" : " and --ca") + ", and name the new member with 'join --name'");
         }
-        return new LocalAuthority(authorityDirectory(), authorityPasswordFile, config);
+        return new LocalAuthority(authorityDirectory(), authorityPasswordFile, locatingOptions(), config);
     }
 
     private String certifiedToken(
@@ -442,7 +450,7 @@ final class InviteCommand implements Callable<Integer> {
                     + local.authority().expiry(member.identity().certificate()));
         }
         err().println("the token is the identity of " + guest + " ("
-                + member.identity().id() + "), for one machine; 'egoist node remove " + guest + "' revokes it");
+                + member.identity().id() + "), for one machine; " + local.suggest("remove " + guest) + " revokes it");
         IssuedIdentity issued = new IssuedIdentity(member.identity(), local.trusted());
         return token(links, local.authority().overlay(), addresses, new Invitation.Certified(issued));
     }

@@ -188,7 +188,7 @@ final class RemoveCommand implements Callable<Integer> {
         RunningNode running = local.spreadingNode(list);
         if (running != null) {
             Confirmations result = Confirmations.await(() -> running.confirmations(list.number()), now -> true, limit);
-            result.print(out(), local.config().name(), revoked);
+            result.print(out(), local.config().name(), revoked, local.suggest("remove --check"));
             if (!result.isStored() && waitSeconds > 0) {
                 throw new UserError(
                         ExitCodes.ERROR,
@@ -200,14 +200,15 @@ final class RemoveCommand implements Callable<Integer> {
         out().println("no node here can spread the change, so this command contacts the others itself");
         out().flush();
         Confirmations result = Courier.deliver(local, list, limit);
-        result.print(out(), "", revoked);
+        result.print(out(), "", revoked, local.suggest("remove --check"));
         if (local.isMember(list)) {
             out().println("this machine's node has the list in its data directory, and enforces it when it starts");
         } else if (result.confirmed().isEmpty()) {
             throw new UserError(
                     NodeExitCodes.UNREACHABLE,
-                    "the list is signed, but no member has confirmed receiving it. Send it again with 'egoist node remove --check"
-                            + " --overlay.bootstrap ADDRESS', where ADDRESS is that of a running member");
+                    "the list is signed, but no member has confirmed receiving it. Send it again with "
+                            + local.suggest("remove --check --overlay.bootstrap ADDRESS")
+                            + ", where ADDRESS is that of a running member");
         }
         return ExitCodes.OK;
     }

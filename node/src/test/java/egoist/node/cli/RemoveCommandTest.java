@@ -251,7 +251,7 @@ class RemoveCommandTest {
         StringWriter text = new StringWriter();
         GlobalId laptop = new GlobalId(1, 2);
         new Confirmations(7, new Access(List.of(), List.of(7L), members), Set.of())
-                .print(new PrintWriter(text, true), "server", List.of(laptop));
+                .print(new PrintWriter(text, true), "server", List.of(laptop), "'egoist node remove --check'");
         assertEquals(
                 List.of("confirmed: server (this machine), nas", "not confirmed: tablet", "too old: pi"),
                 text.toString().lines().filter(line -> !line.startsWith(" ")).toList());

@@ -91,8 +91,9 @@ public record Confirmations(long number, Access access, Set<String> alive) {
      *
      * @param own the name of this machine's node if it is the observer, else empty
      * @param revoked the ids that members of older versions must deny
+     * @param checkCommand the command that prints this report again, in quotes
      */
-    public void print(PrintWriter out, String own, List<GlobalId> revoked) {
+    public void print(PrintWriter out, String own, List<GlobalId> revoked, String checkCommand) {
         String confirmed = names(confirmed());
         if (!own.isEmpty() && isStored()) {
             confirmed = own + " (this machine)" + (confirmed.isEmpty() ? "" : ", " + confirmed);
@@ -104,8 +105,8 @@ public record Confirmations(long number, Access access, Set<String> alive) {
                 .toList();
         if (!pending.isEmpty()) {
             out.println("not confirmed: " + names(pending));
-            out.println("  They get the list when they next reach a member that has it."
-                    + " 'egoist node remove --check' shows this report again.");
+            out.println("  They get the list when they next reach a member that has it. " + checkCommand
+                    + " shows this report again.");
         }
         List<Access.Confirmation> old = select(one -> !one.supported());
         if (!old.isEmpty()) {

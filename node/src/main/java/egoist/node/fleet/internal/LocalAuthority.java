@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalAuthority {
     private final CertificateAuthority authority;
     private final Path directory;
+    private final String options;
     private final NodeConfig config;
     private final List<X509Certificate> trusted;
     private final @Nullable X509Certificate own;
@@ -45,11 +46,14 @@ public final class LocalAuthority {
     /**
      * Loads the authority.
      *
+     * @param options what the user has added to the command line to find the authority and the node, each after a blank
      * @throws UserError if there is none, or the configured node does not trust it
      */
-    public LocalAuthority(Path directory, @Nullable Path passwordFile, NodeConfig config) throws IOException {
+    public LocalAuthority(Path directory, @Nullable Path passwordFile, String options, NodeConfig config)
+            throws IOException {
         this.authority = load(directory, passwordFile);
         this.directory = directory;
+        this.options = options;
         this.config = config;
         this.own = certificateOf(config);
         Path trustStore = config.security().authority();
@@ -76,6 +80,11 @@ public final class LocalAuthority {
 
     public CertificateAuthority authority() {
         return authority;
+    }
+
+    /** Returns a suggestion to run {@code egoist node} with these words, for the same authority and node. */
+    public String suggest(String words) {
+        return "'egoist node " + words + options + "'";
     }
 
     public NodeConfig config() {

@@ -42,8 +42,8 @@ public record Replacement(
             throws IOException, GeneralSecurityException {
         if (local.isOwnName(name, folder)) {
             throw new UserError(name + " is this machine's own node, which the invited member would replace. To"
-                    + " extend its certificate, use 'egoist node ca renew'; to give its name away, first run"
-                    + " 'egoist node remove --force " + name + "'");
+                    + " extend its certificate, use 'egoist node ca renew'; to give its name away, first run "
+                    + local.suggest("remove --force " + name));
         }
         List<GlobalId> former = folder.holders(name);
         RevocationList before = folder.list();
@@ -87,7 +87,7 @@ public record Replacement(
                     err,
                     "warning: the token is valid, but members may still admit those whom the authority has revoked ("
                             + (e instanceof IOException io ? FileTrouble.text(io) : e.getMessage())
-                            + "); 'egoist node remove --check' sends the revocation list again");
+                            + "); " + local.suggest("remove --check") + " sends the revocation list again");
             err.flush();
         }
     }
@@ -109,13 +109,13 @@ public record Replacement(
                 ? Courier.deliver(local, list, COURIER_WAIT)
                 : Confirmations.await(() -> running.confirmations(list.number()), now -> true, COURIER_WAIT);
         if (!former.isEmpty()) {
-            result.print(err, running == null ? "" : local.config().name(), revoked);
+            result.print(err, running == null ? "" : local.config().name(), revoked, local.suggest("remove --check"));
         }
         if (!local.isMember(list) && result.confirmed().isEmpty()) {
             Terminal.say(
                     err,
-                    "note: no member has confirmed that earlier certificates for " + identity.name()
-                            + " are revoked; 'egoist node remove --check' sends the revocation list again");
+                    "note: no member has confirmed that earlier certificates for " + identity.name() + " are revoked; "
+                            + local.suggest("remove --check") + " sends the revocation list again");
         }
         err.flush();
     }
