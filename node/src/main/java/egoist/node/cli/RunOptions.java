@@ -14,6 +14,7 @@ import egoist.node.config.internal.ConfigSource;
 import egoist.node.daemon.internal.ServiceRun;
 import egoist.node.daemon.internal.StartConfig;
 import egoist.node.doctor.internal.DegreeNotes;
+import egoist.node.doctor.internal.SecurityNotes;
 import egoist.node.fleet.internal.DeployedConfig;
 import egoist.node.log.internal.LogSetup;
 import egoist.node.log.internal.NodeLog;
@@ -109,6 +110,7 @@ final class RunOptions {
             PrintWriter out = spec.commandLine().getOut();
             out.println("the node runs in the background (process " + node.pid() + ") and logs to " + log);
             out.println(stopAdvice(options, config, node.pid()) + " stops it");
+            SecurityNotes.exposedFiles(config).forEach(note -> out.println("warning: " + note));
             RunningNode.problems(config).forEach(problem -> Terminal.say(out, "warning: " + problem));
             out.flush();
         } catch (IOException e) {

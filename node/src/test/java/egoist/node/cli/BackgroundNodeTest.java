@@ -11,6 +11,7 @@ import egoist.cli.UserError;
 import egoist.node.Await;
 import egoist.node.ClassPath;
 import egoist.node.client.internal.NodePresence;
+import egoist.node.identity.OverlayKeys;
 import egoist.node.log.internal.NodeLog;
 import egoist.node.service.internal.BackgroundNode;
 import egoist.node.state.internal.DataDirectory;
@@ -21,12 +22,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(600)
@@ -62,6 +66,25 @@ class BackgroundNodeTest {
         }
         assertTrue(Files.size(folder.resolve("node.log.old-1")) >= NodeLog.MAX_BYTES);
         assertTrue(Files.size(log) > 0 && Files.size(log) < 10_000);
+    }
+
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void aStartInTheBackgroundWarnsOfAnExposedSecret() throws Exception {
+        Path key = Files.writeString(folder.resolve("overlay.key"), OverlayKeys.generate());
+        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
+        Files.writeString(
+                folder.resolve("node.yaml"),
+                "listen: 127.0.0.1:0\napi.listen: 127.0.0.1:0\nsecurity.overlay-key-file: overlay.key\n");
+        try {
+            String output = output(ClassPath.nodeCommand("start", "--background"));
+            assertTrue(output.contains("overlay.key is open to every user of this machine: chmod 600"), output);
+        } finally {
+            NodePresence.process(folder.resolve("egoist-data")).ifPresent(node -> {
+                node.destroyForcibly();
+                node.onExit().join();
+            });
+        }
     }
 
     @Test

@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.Loopback;
+import egoist.text.internal.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -73,7 +77,14 @@ class KeyFileAdviceTest {
         Files.createDirectories(folder.resolve("data"));
         List<String> advice = new ArrayList<>();
         for (String name : List.of(
-                "ca/ca.p12", "ca/ca.password", "a.p12", "a.password", "a.p12.old", "data/api.token", "data/node.key")) {
+                "ca/ca.p12",
+                "ca/ca.password",
+                "a.p12",
+                "a.password",
+                "a.p12.old",
+                "data/api.token",
+                "data/node.key",
+                "data/messages.db")) {
             Path secret = folder.resolve(name);
             if (Files.notExists(secret)) {
                 Files.writeString(secret, "secret");
@@ -89,6 +100,29 @@ class KeyFileAdviceTest {
                 CommandRun.of("invite", file, "--for=d"),
                 CommandRun.of("remove", file, "nobody"))) {
             advice.subList(0, 2).forEach(line -> assertTrue(run.err().contains(line), run.toString()));
+        }
+    }
+
+    @Test
+    void theCommandsThatInviteSuggestsFindTheSameOverlay() {
+        String config = " -c " + Shell.word(directory.resolve("node.yaml"));
+        String ca = " --ca " + Shell.word(directory.resolve("keys"));
+        List<String> invite = List.of(
+                "invite",
+                "--config=" + directory.resolve("node.yaml"),
+                "--ca=" + directory.resolve("keys"),
+                "--no-start");
+        for (List<String> more : List.of(
+                List.of("--name=a", "--for=b", "--listen=127.0.0.1:" + Loopback.freePort()), List.of("--for=c"))) {
+            CommandRun run =
+                    CommandRun.of(Stream.concat(invite.stream(), more.stream()).toArray(String[]::new));
+            List<String> suggested = Pattern.compile("'egoist node (remove|invite) [^']*'")
+                    .matcher(run.err())
+                    .results()
+                    .map(MatchResult::group)
+                    .toList();
+            assertEquals(2, suggested.size(), run.err());
+            suggested.forEach(command -> assertTrue(command.endsWith(config + ca + "'"), command));
         }
     }
 

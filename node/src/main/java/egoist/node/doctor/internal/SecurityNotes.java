@@ -3,6 +3,7 @@ package egoist.node.doctor.internal;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.Secrets;
 import egoist.node.mqtt.internal.MqttSettings;
+import egoist.node.topic.internal.store.Database;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,15 +21,23 @@ public final class SecurityNotes {
         } else if (!isChosen(config)) {
             notes.add(choice());
         }
+        notes.addAll(exposedFiles(config));
+        return notes;
+    }
+
+    /** Returns a warning for each of the node's secret files that other users can read or write. */
+    public static List<String> exposedFiles(NodeConfig config) {
+        NodeConfig.Security security = config.security();
         MqttSettings mqtt = config.mqtt();
         Path trustStore = security.authority();
-        Stream.of(
+        return Stream.of(
                         security.keyStore(),
                         security.passwordFile(),
                         security.overlayKeys(),
                         trustStore == null ? null : trustStore.resolveSibling("ca/ca.p12"),
                         trustStore == null ? null : trustStore.resolveSibling("ca/ca.password"),
                         config.dataDirectory().resolve(Secrets.KEY_FILE),
+                        config.dataDirectory().resolve(Database.NAME),
                         config.api().tokenFile(),
                         mqtt == null ? null : mqtt.tokenFile())
                 .flatMap(Stream::ofNullable)
@@ -36,8 +45,7 @@ public final class SecurityNotes {
                 .distinct()
                 .map(Secrets::exposure)
                 .flatMap(Stream::ofNullable)
-                .forEach(notes::add);
-        return notes;
+                .toList();
     }
 
     /** Returns whether the configuration selects an admission method: certificates, an overlay key, or insecure. */
