@@ -5,9 +5,7 @@ import egoist.cli.UserError;
 import egoist.node.config.internal.ConfigSource;
 import egoist.node.service.internal.Account;
 import egoist.node.service.internal.InitSystem;
-import egoist.node.service.internal.Launchd;
 import egoist.node.service.internal.ServiceFiles;
-import egoist.node.service.internal.Systemd;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -41,20 +39,17 @@ final class ServiceOptions {
     }
 
     Account account() throws IOException, InterruptedException {
+        String system = System.getProperty("os.name");
+        if (!InitSystem.existsHere()) {
+            throw new UserError(
+                    ExitCodes.ERROR,
+                    "services need Linux with systemd, or macOS. On " + system
+                            + ", make the system run 'egoist node start" + " -c FILE' at boot");
+        }
         return Account.current(environment);
     }
 
     InitSystem initSystem(Account account) {
-        String system = System.getProperty("os.name");
-        if (system.startsWith("Mac")) {
-            return new Launchd(account);
-        }
-        if (system.equals("Linux")) {
-            return new Systemd(account);
-        }
-        throw new UserError(
-                ExitCodes.ERROR,
-                "services need Linux with systemd, or macOS. On " + system + ", make the system run 'egoist node start"
-                        + " -c FILE' at boot");
+        return InitSystem.of(account);
     }
 }

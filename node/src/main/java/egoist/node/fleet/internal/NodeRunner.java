@@ -10,9 +10,7 @@ import egoist.node.log.internal.NodeLog;
 import egoist.node.service.internal.Account;
 import egoist.node.service.internal.BackgroundNode;
 import egoist.node.service.internal.InitSystem;
-import egoist.node.service.internal.Launchd;
 import egoist.node.service.internal.ServiceFiles;
-import egoist.node.service.internal.Systemd;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,12 +48,11 @@ public interface NodeRunner {
      */
     static NodeRunner of(Path file, Map<String, String> environment, PackageLayout layout)
             throws IOException, InterruptedException {
-        String os = System.getProperty("os.name");
-        if (!os.equals("Linux") && !os.startsWith("Mac")) {
+        if (!InitSystem.existsHere()) {
             return new Background(file, Host.WITHOUT_SERVICES);
         }
         Account account = Account.current(environment);
-        InitSystem system = os.equals("Linux") ? new Systemd(account) : new Launchd(account);
+        InitSystem system = InitSystem.of(account);
         if (layout.serves(file)) {
             if (!account.isRoot() || !Files.isDirectory(layout.root().resolve("run/systemd/system"))) {
                 throw new UserError(file + " belongs to the service " + PackageLayout.SERVICE + ", which only root can"

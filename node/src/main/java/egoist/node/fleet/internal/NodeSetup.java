@@ -20,6 +20,7 @@ import egoist.node.files.internal.FileChanges;
 import egoist.node.files.internal.SetupLock;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.internal.AuthorityFolder;
+import egoist.node.service.internal.InitSystem;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -361,10 +362,11 @@ public final class NodeSetup implements AutoCloseable {
             return "the node is running: restart it, so that all changes apply";
         }
         String option = ConfigSource.configOption(file);
+        String service =
+                InitSystem.existsHere() ? ", or as a service with 'egoist node service install" + option + "'" : "";
         return layout.owns(file)
                 ? "start the node by running the container with the same volumes and without a command"
-                : "start the node with 'egoist node start" + option
-                        + "', or as a service with 'egoist node service install" + option + "'";
+                : "start the node with 'egoist node start" + option + "'" + service;
     }
 
     private static String list(List<Path> paths) {

@@ -6,6 +6,7 @@ import egoist.node.log.internal.NodeLog;
 import egoist.program.internal.Executables;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -31,7 +32,7 @@ public final class BackgroundNode {
 
     /** Starts the node that a configuration file describes. */
     public static BackgroundNode start(Path configuration, Path log) throws IOException {
-        return start(List.of("start", "-c", configuration.toAbsolutePath().toString()), log);
+        return start(List.of("start", "-c", argument(configuration)), log);
     }
 
     /**
@@ -45,7 +46,7 @@ public final class BackgroundNode {
         List<String> command =
                 new ArrayList<>(Executables.detacher(System.getenv().getOrDefault("PATH", "")));
         command.addAll(NodeLaunch.current().command(arguments));
-        command.add(NodeLog.ROTATE_OPTION + "=" + logFile.toAbsolutePath());
+        command.add(NodeLog.ROTATE_OPTION + "=" + argument(logFile));
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output(log));
         // The node is not the main process of a systemd service that may have run this command.
@@ -53,6 +54,16 @@ public final class BackgroundNode {
         Process process = builder.start();
         process.getOutputStream().close();
         return new BackgroundNode(process, log);
+    }
+
+    /**
+     * Returns an absolute path, which identifies the node in a list of processes, unless it would not arrive: Java on Windows
+     * loses the letters of its arguments that the system's code page lacks. The process starts in the same folder.
+     */
+    private static String argument(Path file) {
+        String absolute = file.toAbsolutePath().toString();
+        Charset arguments = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
+        return arguments.newEncoder().canEncode(absolute) ? absolute : file.toString();
     }
 
     /** A full or read-only disk costs the log, but does not prevent the start. */

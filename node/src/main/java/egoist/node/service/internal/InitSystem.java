@@ -9,6 +9,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The part of the operating system that starts services. Operations that fail throw a {@link egoist.cli.UserError}. */
 public interface InitSystem {
+    /** Returns whether Egoist can install services on this operating system. */
+    static boolean existsHere() {
+        String system = System.getProperty("os.name");
+        return system.equals("Linux") || system.startsWith("Mac");
+    }
+
+    /** Returns the init system of this operating system, which must {@linkplain #existsHere have one}. */
+    static InitSystem of(Account account) {
+        return System.getProperty("os.name").equals("Linux") ? new Systemd(account) : new Launchd(account);
+    }
+
     /** Returns the folder of this account's service files. */
     Path folder();
 
