@@ -32,7 +32,9 @@ public final class MessageNotes {
         String state = lag.path("state").asString();
         return lag.path("name").asString() + " since " + lag.path("since").asString() + " ("
                 + Texts.duration(lag.path("seconds").asLong()) + "): "
-                + (state.equals("away") ? "away; its durable messages, if any, follow when it returns" : state);
+                + (state.equals("away")
+                        ? "away; any durable messages follow if it returns, but are lost if it is removed or has expired"
+                        : state);
     }
 
     public static String mqtt(JsonNode status) {

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 final class KnownSources {
     private static final String KEY = "sources/";
 
-    /** After a start, the members get this long to appear, or to show a certificate that was renewed meanwhile. */
+    /** After a start, the members get this long to show a certificate that was renewed meanwhile. */
     private static final int STARTING_SECONDS = 30;
 
     private final RunHistory runs;
@@ -32,7 +32,6 @@ final class KnownSources {
     private final Surroundings surroundings;
     private final BiConsumer<String, ByteString> facts;
     private final Map<GlobalId, SavedSource> sources = new HashMap<>();
-    private final Set<GlobalId> expired = new HashSet<>();
     private long admittedSeconds;
 
     /** @param facts takes what the store must remember */
@@ -105,7 +104,6 @@ final class KnownSources {
         // If this node's own certificate is invalid too, its clock may be the cause.
         Admission own = surroundings.admission(surroundings.self());
         admittedSeconds = own != null && own.isValid() ? admittedSeconds + 1 : 0;
-        expired.clear();
         Set<GlobalId> ids = new HashSet<>(members.keySet());
         ids.addAll(sources.keySet());
         for (GlobalId id : ids) {
@@ -113,7 +111,8 @@ final class KnownSources {
                 readRecord(id, source);
                 if (members.getOrDefault(id, Standing.ABSENT).alive()) {
                     source.clearEndedRun().clearCompleteMillis().clearRanUnseen();
-                } else if (!source.hasEndedRun() && (hasStarted() || expired.contains(id))) {
+                } else if (!source.hasEndedRun()) {
+                    // Waiting for it to appear after a start would hide its messages meanwhile.
                     Admission admission = surroundings.admission(id);
                     source.setEndedRun(admission == null ? 0 : admission.run())
                             .setRanUnseen(source.getRanUnseen() || hasEarlierSessions);
@@ -125,9 +124,6 @@ final class KnownSources {
     private void readRecord(GlobalId id, SavedSource.Builder source) {
         Admission admission = surroundings.admission(id);
         long untilMillis = source.getAdmittedUntilMillis();
-        if (admission == null ? untilMillis != 0 && untilMillis < clock.wallMillis() : !admission.isValid()) {
-            expired.add(id);
-        }
         if (admission == null) {
             return;
         }
@@ -145,9 +141,16 @@ final class KnownSources {
         return admittedSeconds > STARTING_SECONDS;
     }
 
+    /** Returns whether the last certificate that this node knows of a member has ended. */
+    boolean seemsExpired(GlobalId id) {
+        Admission admission = surroundings.admission(id);
+        long untilMillis = get(id).getAdmittedUntilMillis();
+        return admission == null ? untilMillis != 0 && untilMillis < clock.wallMillis() : !admission.isValid();
+    }
+
     /** Returns whether a member is no longer admitted, even if that has happened while this node was stopped. */
     boolean isRemoved(GlobalId id) {
-        return (hasStarted() && expired.contains(id)) || surroundings.isRemoved(id);
+        return (hasStarted() && seemsExpired(id)) || surroundings.isRemoved(id);
     }
 
     /**

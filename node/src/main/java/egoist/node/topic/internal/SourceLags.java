@@ -67,9 +67,11 @@ final class SourceLags {
 
     private boolean mayHoldMessages(GlobalId absent) {
         SavedSource source = known.get(absent);
-        return (positions.logs(absent) || source.getBehindMillis() != 0 || source.getRanUnseen())
-                && source.getCompleteMillis() == 0
-                && !recovery.runs.isSeenRemoved(absent)
+        boolean awaited = (positions.logs(absent) || source.getBehindMillis() != 0 || source.getRanUnseen())
+                && source.getCompleteMillis() == 0;
+        // An expired member's gap is only postponed. However it was last seen, it may have run again since.
+        return !recovery.runs.isSeenRemoved(absent)
+                && (awaited || known.seemsExpired(absent))
                 && !recovery.intake
                         .rules()
                         .audiences(audience -> known.mayBeIn(audience, absent))

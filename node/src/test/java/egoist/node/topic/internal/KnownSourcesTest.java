@@ -90,6 +90,40 @@ class KnownSourcesTest extends StoreFixture {
     }
 
     @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aGuestThatHasReturnedUnseenIsNamedFromTheStartUntilItsGap(boolean hasPublished, boolean leaves) {
+        meetGuest(hasPublished);
+        if (leaves) {
+            sensor.leave();
+        } else {
+            sensor.crash();
+        }
+        fleet.run(10);
+        sensor.start();
+        missTheEnd();
+        hub.start();
+        String items = "";
+        for (int i = 0; i < STARTED && items.isEmpty(); i++) {
+            assertEquals(List.of("n2 away"), lags(), "after " + i + " s");
+            fleet.run(1);
+            items = news();
+        }
+        assertEquals(GAP, items);
+    }
+
+    @Test
+    void aSourceThatHasBegunItsLogUnseenAndFailedIsNamedFromTheFirstPoll() {
+        meetGuest(false);
+        hub.stop();
+        sensor.publish(durable("meter", "1"));
+        fleet.run(1);
+        sensor.crash();
+        hub.start();
+        fleet.run(1);
+        assertEquals(List.of("n2 away"), lags());
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anExpiryEndsRetainedMessagesAndDeliversWills(boolean stopped) {
         meetGuest(true);
@@ -141,7 +175,7 @@ class KnownSourcesTest extends StoreFixture {
         hub.start();
         fleet.run(2 * STARTED);
         assertEquals("", news());
-        assertEquals(List.of("n2 away"), lags());
+        assertEquals(List.of("n2 away", "n3 away"), lags());
     }
 
     @ParameterizedTest
@@ -186,7 +220,7 @@ class KnownSourcesTest extends StoreFixture {
         other.crash();
         hub.restore(beforeDowngrade);
         fleet.run(3);
-        assertEquals(List.of("n2 away"), lags());
+        assertEquals(List.of("n2 away", "n3 away"), lags());
     }
 
     @Test
@@ -339,9 +373,7 @@ class KnownSourcesTest extends StoreFixture {
             List<String> items = List.of(news().split(", "));
             missing.removeIf(message -> items.contains(message) || items.contains(GAP));
             steps.add(items + " " + lags() + " after " + seconds + " s");
-            if (seconds == STARTED) {
-                assertTrue(missing.isEmpty() || lags().contains("n2 away"), () -> missing + " in " + steps);
-            }
+            assertTrue(missing.isEmpty() || lags().contains("n2 away"), () -> missing + " in " + steps);
         }
         fleet.run(60 + STARTED);
         assertTrue(news().contains(GAP) || missing.isEmpty(), () -> missing + " in " + steps);
