@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.DenyList;
+import egoist.node.identity.Identity;
 import egoist.node.identity.internal.AuthorityFolder;
 import egoist.node.identity.internal.RevocationStore;
 import egoist.node.stream.rule.TopicRules;
@@ -15,10 +16,12 @@ import egoist.node.topic.TopicGap;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,5 +83,17 @@ class UnmetSourceTest {
             RevocationStore.write(gateway.dataDirectory(), records.remove("guest"));
         }
         assertGapAfterStart(rules);
+    }
+
+    @Test
+    void itsExpiryGivesTheSessionAGap() throws Exception {
+        try (Node node = Node.start(hub)) {
+            subscribe(node, "meter from guest").close();
+        }
+        Instant end = Instant.now().plusSeconds(1);
+        Identity guest = authority.issue("guest", end.minus(Duration.ofDays(1)), end);
+        Files.write(
+                gateway.dataDirectory().resolve("expired.crt"), CertificateAuthority.pem(List.of(guest.certificate())));
+        assertGapAfterStart("meter from guest");
     }
 }

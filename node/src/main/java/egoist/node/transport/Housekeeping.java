@@ -75,6 +75,7 @@ final class Housekeeping {
         if (rounds++ % ROUNDS_BETWEEN_SAVES == 0) {
             Path cache = context.settings().dataDirectory().resolve(LinkContext.CACHE);
             List<NodeProblem> failures = new ArrayList<>();
+            attempt(context.verifier().expired()::save).ifPresent(failures::add); // before their records are gone
             // Under a wrong clock all certificates are invalid, but the members' addresses will be needed again.
             if (!context.directory().others().isEmpty()
                     || context.settings().credentials().authorities().isEmpty()) {

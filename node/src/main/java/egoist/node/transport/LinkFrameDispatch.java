@@ -14,6 +14,7 @@ import egoist.node.transport.internal.probe.Pinger;
 import egoist.node.transport.internal.probe.RoundTripExchange;
 import egoist.node.wire.CallMe;
 import egoist.node.wire.CertificateRenewal;
+import egoist.node.wire.Expiries;
 import egoist.node.wire.RelayedLetter;
 import egoist.node.wire.RoundTripReply;
 import egoist.node.wire.RoundTripRequest;
@@ -84,6 +85,11 @@ record LinkFrameDispatch(
     @Override
     public void deployment(ByteString signed) throws GeneralSecurityException {
         secrets.receivedDeployment(signed);
+    }
+
+    @Override
+    public void expiries(Connection from, Expiries message) throws GeneralSecurityException {
+        secrets.receivedExpiries(from.node().id(), message);
     }
 
     @Override

@@ -7,6 +7,7 @@ import egoist.node.identity.internal.Revocation;
 import egoist.node.transport.internal.admission.ConnectionQuota;
 import egoist.node.transport.internal.admission.Membership;
 import egoist.node.transport.internal.link.LinkContext;
+import egoist.node.transport.internal.member.ExpiredMembers;
 import egoist.node.transport.internal.member.KnownNode;
 import egoist.node.transport.internal.member.Sightings;
 import egoist.node.transport.internal.peer.OwnRecord;
@@ -183,6 +184,14 @@ public final class MessageLinks {
                         || context.directory().wasDropped(id)
                         || revocations().stream()
                                 .anyMatch(revocation -> revocation.ids().contains(id)));
+    }
+
+    /** Returns the last certificates of members that have expired, also of those that this node has never met. */
+    public List<ExpiredMembers.Entry> expired() {
+        Instant now = context.settings().credentials().now();
+        return context.verifier().expired().all().stream()
+                .filter(entry -> now.isAfter(entry.end()) && !admits(entry.id()))
+                .toList();
     }
 
     /** Returns the revocations of all authorities. */

@@ -259,6 +259,9 @@ final class ModelMember implements FrameLinks, SecretFiles.Effects {
         if (envelope.hasCertificateRenewal()) {
             assertDoesNotThrow(() -> renewals.received(links.get(from.id()), envelope.getCertificateRenewal()));
         }
+        if (envelope.hasExpiries()) {
+            assertDoesNotThrow(() -> secrets.receivedExpiries(from.id(), envelope.getExpiries()));
+        }
         if (envelope.hasRevocationList()) {
             receiveList(envelope.getRevocationList().toByteArray());
         }
@@ -287,7 +290,13 @@ final class ModelMember implements FrameLinks, SecretFiles.Effects {
     }
 
     void saveRecords() throws IOException {
+        verifier.expired().save();
         directory.save(data.resolve("nodes"));
+    }
+
+    /** Returns the names of the members that this node takes to have expired. */
+    List<String> expired() {
+        return verifier.expired().all().stream().map(entry -> entry.name()).toList();
     }
 
     @Override

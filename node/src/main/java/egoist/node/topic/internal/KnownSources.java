@@ -6,6 +6,7 @@ import egoist.node.internal.NameMatching;
 import egoist.node.stream.rule.Audience;
 import egoist.node.topic.internal.Surroundings.Admission;
 import egoist.node.topic.internal.Surroundings.Standing;
+import egoist.node.topic.internal.Surroundings.Term;
 import egoist.node.topic.internal.message.DurableWire.SavedSource;
 import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.store.Contents;
@@ -24,7 +25,7 @@ import java.util.function.Consumer;
 final class KnownSources {
     private static final String KEY = "sources/";
 
-    /** After a start, the members get this long to show a certificate that was renewed meanwhile. */
+    /** After a start, or the news of its expiry, a member gets this long to show a certificate that was renewed meanwhile. */
     private static final int STARTING_SECONDS = 30;
 
     private final RunHistory runs;
@@ -32,6 +33,10 @@ final class KnownSources {
     private final Surroundings surroundings;
     private final BiConsumer<String, ByteString> facts;
     private final Map<GlobalId, SavedSource> sources = new HashMap<>();
+
+    /** The {@link #admittedSeconds} at which other members have told of each expiry. */
+    private final Map<GlobalId, Long> toldSeconds = new HashMap<>();
+
     private long admittedSeconds;
 
     /** @param facts takes what the store must remember */
@@ -95,6 +100,16 @@ final class KnownSources {
         change(id, source -> source.clearCompleteMillis().setRanUnseen(true));
     }
 
+    /** Notes the end of a certificate that this node has not seen in use. */
+    void told(GlobalId id, Term term) {
+        toldSeconds.put(id, admittedSeconds);
+        change(
+                id,
+                source -> source.setName(term.name())
+                        .setAdmittedUntilMillis(term.untilMillis())
+                        .clearCompleteMillis());
+    }
+
     /**
      * Must be called once a second, after {@link #ended}.
      *
@@ -104,6 +119,9 @@ final class KnownSources {
         // If this node's own certificate is invalid too, its clock may be the cause.
         Admission own = surroundings.admission(surroundings.self());
         admittedSeconds = own != null && own.isValid() ? admittedSeconds + 1 : 0;
+        toldSeconds
+                .values()
+                .removeIf(seconds -> seconds > admittedSeconds || admittedSeconds - seconds > STARTING_SECONDS);
         Set<GlobalId> ids = new HashSet<>(members.keySet());
         ids.addAll(sources.keySet());
         for (GlobalId id : ids) {
@@ -133,12 +151,16 @@ final class KnownSources {
         if (admission.run() != 0 && admission.run() != source.getEndedRun()) {
             source.clearEndedRun().clearCompleteMillis(); // it has run again meanwhile
         }
-        source.setName(admission.name()).setAdmittedUntilMillis(admission.untilMillis());
+        source.setName(admission.name());
+        // A refused record does not say when it ended, which tells the news of this expiry from that of a later one.
+        if (admission.isValid() || untilMillis == 0 || untilMillis >= clock.wallMillis()) {
+            source.setAdmittedUntilMillis(admission.untilMillis());
+        }
     }
 
-    /** Returns whether the members have had the time to show that they are running. */
-    boolean hasStarted() {
-        return admittedSeconds > STARTING_SECONDS;
+    /** Returns whether a member has had the time to show that it is running. */
+    boolean hasWaitedFor(GlobalId id) {
+        return admittedSeconds > STARTING_SECONDS && !toldSeconds.containsKey(id);
     }
 
     /** Returns whether the last certificate that this node knows of a member has ended. */
@@ -150,7 +172,7 @@ final class KnownSources {
 
     /** Returns whether a member is no longer admitted, even if that has happened while this node was stopped. */
     boolean isRemoved(GlobalId id) {
-        return (hasStarted() && seemsExpired(id)) || surroundings.isRemoved(id);
+        return (hasWaitedFor(id) && seemsExpired(id)) || surroundings.isRemoved(id);
     }
 
     /**

@@ -191,6 +191,17 @@ final class NodeSurroundings implements Surroundings {
         return removals;
     }
 
+    @Override
+    public Map<GlobalId, Term> expiries() {
+        return links.expired().stream()
+                .collect(Collectors.toMap(
+                        one -> one.id(),
+                        one -> new Term(
+                                one.name(),
+                                one.certificate().getNotBefore().getTime(),
+                                one.end().toEpochMilli())));
+    }
+
     /** The news of a removal may be late. An authority whose clock differs from this node's can only lengthen the result. */
     static Removal removalOf(Revocation revocation, long nowMillis) {
         Duration admitted = revocation.admitted();

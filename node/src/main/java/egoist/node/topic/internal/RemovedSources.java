@@ -6,7 +6,9 @@ import egoist.node.stream.rule.Audience;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.internal.Surroundings.Removal;
 import egoist.node.topic.internal.Surroundings.Standing;
+import egoist.node.topic.internal.Surroundings.Term;
 import egoist.node.topic.internal.message.DurableWire.SavedSource;
+import egoist.node.topic.internal.message.MessageClock;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,8 +23,8 @@ import java.util.stream.Stream;
  * Reports one gap for each member that was removed or replaced or has expired, because nobody else has its log. There is none if this node was
  * in step with the member until it left in order, or until it was removed without ever having had a log. The messages of a running
  * source may be stuck unnoticed, and a member that has failed may have gone on publishing, even for the first time. A member that
- * this node has never met, such as an unused invitation, has a gap only if it may have run during one of this node's {@link Outages}.
- * Guarded by {@link Deliveries}.
+ * this node has never met, such as an unused invitation or a guest of whose expiry others tell, has a gap only if it may have run
+ * during one of this node's {@link Outages}. Guarded by {@link Deliveries}.
  */
 final class RemovedSources {
     /** The news of a removal may have been held up by an outage that ends this close to it. Both take a while to spread. */
@@ -80,10 +82,11 @@ final class RemovedSources {
         }
         known.poll(members, hasEarlierSessions);
         settleDoubts(outages.poll(members));
+        surroundings.expiries().forEach(this::expired);
         Set<String> runningNames = runningNames(members);
         known.ids().stream()
                 .filter(id -> !members.containsKey(id) && !recovery.runs.isSeenRemoved(id))
-                .filter(id -> known.isRemoved(id) || (known.hasStarted() && isGivenUp(id, runningNames)))
+                .filter(id -> known.isRemoved(id) || (known.hasWaitedFor(id) && isGivenUp(id, runningNames)))
                 .forEach(
                         id -> removals.putIfAbsent(id, new Removal(known.get(id).getName())));
         removals.forEach((id, removal) -> {
@@ -93,6 +96,28 @@ final class RemovedSources {
             }
         });
         listed.keySet().retainAll(members.keySet());
+    }
+
+    /** Takes the news of an expiry. If the member may have published unnoticed, it is awaited like one that this node has met. */
+    private void expired(GlobalId id, Term term) {
+        long knownMillis = known.get(id).getAdmittedUntilMillis();
+        boolean settled = recovery.runs.isSeenRemoved(id);
+        if (term.untilMillis() <= knownMillis || (settled && knownMillis <= Surroundings.Admission.LONG_AGO)) {
+            return;
+        }
+        boolean awaited = known.ids().contains(id) && !settled;
+        known.told(id, term);
+        Origin origin = new Origin(id, id.toString(), term.name(), 0);
+        MessageClock clock = recovery.clock;
+        long sinceMillis = recovery.sinceMillis(audiencesOf(origin));
+        boolean wanted = clock.wallMillis() - term.untilMillis()
+                <= clock.age(sinceMillis).mostMillis();
+        boolean unwatched = outages.latestMillis()
+                >= Math.max(sinceMillis, clock.olderThan(clock.wallMillis() - term.fromMillis()));
+        recovery.runs.sawRemoved(id, !awaited && !(wanted && unwatched));
+        if (!awaited && wanted && !unwatched) {
+            doubts.add(new Doubt(origin, outages.failed(), Long.MAX_VALUE));
+        }
     }
 
     private Set<String> runningNames(Map<GlobalId, Standing> members) {

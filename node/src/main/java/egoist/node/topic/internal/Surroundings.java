@@ -26,7 +26,7 @@ interface Surroundings {
      * @param run as in {@link Standing}
      */
     record Admission(String name, long untilMillis, long run) {
-        private static final long LONG_AGO = 1;
+        static final long LONG_AGO = 1;
 
         /** Returns the admission of a member whose record has become invalid while this node was stopped. */
         static Admission ended(String name) {
@@ -57,6 +57,9 @@ interface Surroundings {
             this(name, Age.UNBOUNDED);
         }
     }
+
+    /** The validity of an expired member's certificate, by the machine's clock. */
+    record Term(String name, long fromMillis, long untilMillis) {}
 
     GlobalId self();
 
@@ -96,6 +99,9 @@ interface Surroundings {
 
     /** Returns the nodes that an authority has removed or replaced, and the absent members whose names have gone to running ones. */
     Map<GlobalId, Removal> removals();
+
+    /** Returns the members whose expiry this node has seen, or has been told of. */
+    Map<GlobalId, Term> expiries();
 
     /** Returns the name in a member's record, which proves nothing; empty if there is no record. */
     String claimedName(GlobalId member);

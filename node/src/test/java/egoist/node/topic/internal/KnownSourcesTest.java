@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What happens to a source while the subscriber's node is stopped has the effects that it has on a running node. */
 class KnownSourcesTest extends StoreFixture {
     private static final String GAP = "# LOST -1";
+    private static final GlobalId UNMET = new GlobalId(0, 9);
     private static final long SECOND = 1_000_000_000L;
 
     /** Longer than a node waits for the members after its start. */
@@ -340,6 +341,72 @@ class KnownSourcesTest extends StoreFixture {
         hub.heardNanos.remove(sensor);
         fleet.run(70);
         assertEquals("", news());
+    }
+
+    /** Tells the hub that a member's certificate of an hour has ended some seconds ago. */
+    private void tellOfExpiry(GlobalId id, int seconds) {
+        long endMillis = hub.stampMillis() - 1000L * seconds;
+        hub.expiries.put(id, new Surroundings.Term("n" + id.low(), endMillis - 3_600_000, endMillis));
+    }
+
+    private void assertNamedUntilOneGap(String name) {
+        fleet.run(20);
+        assertEquals("", news());
+        assertEquals(List.of(name + " away"), lags());
+        fleet.run(STARTED);
+        assertEquals(GAP, news());
+        hub.restart();
+        fleet.run(STARTED);
+        assertEquals("", news());
+        assertEquals(List.of(), lags());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100})
+    void aGuestThatHasComeAndExpiredUnseenIsNamedUntilItHasOneGap(int delaySeconds) {
+        session(hub).detach();
+        fleet.run(3);
+        hub.reboot(Duration.ofHours(5), Duration.ZERO);
+        fleet.run(delaySeconds);
+        tellOfExpiry(UNMET, 3600);
+        assertNamedUntilOneGap("n9");
+    }
+
+    @Test
+    void theNewsOfAKnownExpiryAddsNoGap() {
+        meetGuest(true);
+        missTheEnd();
+        hub.start();
+        tellOfExpiry(sensor.id, (int) ((fleet.nanos - sensor.expiryNanos) / SECOND));
+        assertNamedUntilOneGap("n2");
+    }
+
+    @Test
+    void aGuestThatWasRenewedAndHasExpiredAgainUnseenHasASecondGap() {
+        meetGuest(true);
+        fleet.run(70);
+        assertEquals(GAP, news());
+        hub.reboot(Duration.ofHours(5), Duration.ZERO);
+        tellOfExpiry(sensor.id, 60);
+        assertNamedUntilOneGap("n2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUnmetGuestHasNoGapIfItEndedBeforeTheRuleOrTheNodeHasWatched(boolean restarts) {
+        session(hub).detach();
+        fleet.run(60);
+        if (restarts) {
+            hub.restart();
+        }
+        tellOfExpiry(UNMET, restarts ? 3600 : 10);
+        for (int run = 0; run < 2; run++) {
+            fleet.run(3);
+            assertEquals(List.of(), lags());
+            fleet.run(STARTED);
+            assertEquals("", news());
+            hub.restart();
+        }
     }
 
     private static IntStream seeds() {

@@ -31,6 +31,7 @@ class Machine implements Surroundings, Store.Host, DirectLinks {
     /** When the authority had invited those of them that it has revoked. */
     final Map<GlobalId, Long> invitedNanos = new HashMap<>();
 
+    final Map<GlobalId, Term> expiries = new HashMap<>();
     final Map<GlobalId, LegacyRun> legacyRuns = new HashMap<>();
     TopicState state;
 
@@ -224,6 +225,11 @@ class Machine implements Surroundings, Store.Host, DirectLinks {
         invitedNanos.forEach(
                 (member, at) -> removals.put(member, new Removal(claimedName(member), (nanos - at) / 1_000_000)));
         return removals;
+    }
+
+    @Override
+    public Map<GlobalId, Term> expiries() {
+        return expiries;
     }
 
     @Override

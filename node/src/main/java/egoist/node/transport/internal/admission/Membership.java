@@ -97,6 +97,7 @@ public final class Membership {
                 .<Dropped>mapMulti((record, out) -> {
                     String refusal = refusal(record);
                     if (refusal != null && directory.drop(record)) {
+                        verifier.expired().refused(record.signed());
                         out.accept(new Dropped(record, refusal));
                     }
                 })

@@ -34,6 +34,9 @@ public final class RevocationExchange {
 
     private static final long MAX_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
+    /** An expiry has the effects of a revocation, but no list names it. */
+    final ExpiryExchange expiries;
+
     private final Directory directory;
     private final RevocationStore store;
     private final DeploymentStore deployments;
@@ -72,6 +75,7 @@ public final class RevocationExchange {
         this.directory = directory;
         this.store = verifier.revocations();
         this.deployments = verifier.deployments();
+        this.expiries = new ExpiryExchange(directory, verifier.expired(), links);
         this.links = links;
         this.sender = sender;
         this.nanoClock = nanoClock;

@@ -16,6 +16,7 @@ import egoist.node.view.Access;
 import egoist.node.view.NodeEvent;
 import egoist.node.view.NodeProblem;
 import egoist.node.wire.DeploymentState;
+import egoist.node.wire.Expiries;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -134,6 +135,7 @@ public final class SecretFiles {
         }
         effects.closeLinks(id -> !membership.isMember(id));
         exchange.poll();
+        exchange.expiries.poll();
         renewals.poll();
         if (credentials.admission() == Credentials.Admission.CERTIFICATE) {
             effects.membershipProblems(Stream.concat(
@@ -209,6 +211,11 @@ public final class SecretFiles {
         if (verifier.deployments().add(signed)) {
             poll(false);
         }
+    }
+
+    /** Takes a neighbour's list of expired members, or the certificate of one. */
+    public void receivedExpiries(GlobalId from, Expiries message) throws GeneralSecurityException {
+        exchange.expiries.received(from, message);
     }
 
     /** Returns the files that could not be used at the last poll, and what is wrong with this node's certificate. */

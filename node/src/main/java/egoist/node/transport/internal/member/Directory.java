@@ -382,6 +382,7 @@ public final class Directory implements IdMap {
             return !holds(record) && accept(verifier.check(record, nowMicros));
         } catch (NodeRecords.BadRecord e) {
             noteRefusal(record, verifier.credentials().now());
+            verifier.expired().refused(record);
             return false; // the record is expired, denied, or from another overlay
         }
     }

@@ -44,6 +44,7 @@ public record KnownNode(
         Reachability reach,
         @Nullable LinkSettings links) {
     private static final Pattern BEFORE_015 = Pattern.compile("|0\\.(\\d|1[0-4])\\b.*");
+    private static final Pattern BEFORE_016 = Pattern.compile("|0\\.(\\d|1[0-5])\\b.*");
 
     public KnownNode(
             GlobalId id,
@@ -138,6 +139,17 @@ public record KnownNode(
             return record.hasDeployment() ? record.getDeployment() : null;
         } catch (InvalidProtocolBufferException e) {
             return null;
+        }
+    }
+
+    /** Returns whether the node exchanges the certificates of expired members, as all with an authority do from 0.16 on. */
+    public boolean takesExpiries() {
+        try {
+            NodeRecord record = NodeRecord.parseFrom(signed.getPayload());
+            return record.hasRevocations()
+                    && !BEFORE_016.matcher(record.getVersion()).matches();
+        } catch (InvalidProtocolBufferException e) {
+            return false;
         }
     }
 

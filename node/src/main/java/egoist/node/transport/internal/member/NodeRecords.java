@@ -61,6 +61,7 @@ public final class NodeRecords {
     private final RevocationStore revocations;
     private final DeploymentStore deployments;
     private final Renewal renewal;
+    private final ExpiredMembers expired;
     private volatile int carries;
     private volatile MessageProfile profile = MessageProfile.getDefaultInstance();
     private volatile long retainingRun;
@@ -74,6 +75,7 @@ public final class NodeRecords {
         this.revocations = new RevocationStore(isCertified() ? dataDirectory : null, credentials::authorities);
         this.renewal = new Renewal(credentials, overlay, revocations, dataDirectory);
         this.deployments = new DeploymentStore(isCertified() ? dataDirectory : null, overlay, credentials::authorities);
+        this.expired = new ExpiredMembers(credentials, overlay, isCertified() ? dataDirectory : null);
         revocations.reload(); // the first poll of the secret files reports any problems
         deployments.reload();
     }
@@ -88,6 +90,10 @@ public final class NodeRecords {
 
     public DeploymentStore deployments() {
         return deployments;
+    }
+
+    public ExpiredMembers expired() {
+        return expired;
     }
 
     public Renewal renewal() {

@@ -19,6 +19,7 @@ import egoist.node.transport.internal.member.NodeRecords;
 import egoist.node.view.NodeEvent;
 import egoist.node.wire.CallMe;
 import egoist.node.wire.CertificateRenewal;
+import egoist.node.wire.Expiries;
 import egoist.node.wire.LinkEnvelope;
 import egoist.node.wire.RecordRequest;
 import egoist.node.wire.Records;
@@ -105,6 +106,8 @@ public final class InboundFrames implements Connection.FrameReceiver {
 
         /** Called with a deployment that has not been verified. */
         default void deployment(ByteString signed) throws GeneralSecurityException {}
+
+        default void expiries(Connection from, Expiries message) throws GeneralSecurityException {}
 
         default void renewal(Connection from, CertificateRenewal message) throws GeneralSecurityException {}
 
@@ -378,8 +381,17 @@ public final class InboundFrames implements Connection.FrameReceiver {
             case ROUND_TRIP_REQUEST -> hooks.roundTripsRequested(from, envelope.getRoundTripRequest());
             case ROUND_TRIP_REPLY -> hooks.roundTripsReported(from, envelope.getRoundTripReply());
             case CALL_ME -> hooks.calledFor(from, envelope.getCallMe());
-            case REVOCATION_LIST, DEPLOYMENT -> order(from, envelope);
-            case CERTIFICATE_RENEWAL -> renewal(from, envelope.getCertificateRenewal());
+            case REVOCATION_LIST ->
+                verify(
+                        from,
+                        "a revocation list that cannot be used",
+                        () -> hooks.revocationList(envelope.getRevocationList().toByteArray()));
+            case DEPLOYMENT ->
+                verify(from, "a deployment that cannot be used", () -> hooks.deployment(envelope.getDeployment()));
+            case CERTIFICATE_RENEWAL ->
+                verify(from, "a malformed renewal", () -> hooks.renewal(from, envelope.getCertificateRenewal()));
+            case EXPIRIES ->
+                verify(from, "a malformed certificate", () -> hooks.expiries(from, envelope.getExpiries()));
             case RELAYED_LETTER -> hooks.relayed(from, envelope.getRelayedLetter());
             case FAREWELL -> from.close(Connection.IDLE);
             case REJECT -> rejected(from, envelope.getReject());
@@ -411,32 +423,20 @@ public final class InboundFrames implements Connection.FrameReceiver {
         from.close("refused");
     }
 
-    private void order(Connection from, LinkEnvelope envelope) {
-        if (!from.mayVerify()) {
-            refuse(from, "verification-rate", "exceeded its rate limit for signature checks");
-            return;
-        }
-        try {
-            if (envelope.hasDeployment()) {
-                hooks.deployment(envelope.getDeployment());
-            } else {
-                hooks.revocationList(envelope.getRevocationList().toByteArray());
-            }
-        } catch (GeneralSecurityException e) {
-            String what = envelope.hasDeployment() ? "deployment" : "revocation list";
-            refuse(from, "certificate", "sent a " + what + " that cannot be used: " + e.getMessage());
-        }
+    private interface Verification {
+        void run() throws GeneralSecurityException;
     }
 
-    private void renewal(Connection from, CertificateRenewal message) {
+    /** Handles a frame that needs a signature check. */
+    private void verify(Connection from, String fault, Verification handler) {
         if (!from.mayVerify()) {
             refuse(from, "verification-rate", "exceeded its rate limit for signature checks");
             return;
         }
         try {
-            hooks.renewal(from, message);
+            handler.run();
         } catch (GeneralSecurityException e) {
-            refuse(from, "certificate", "sent a malformed renewal: " + e.getMessage());
+            refuse(from, "certificate", "sent " + fault + ": " + e.getMessage());
         }
     }
 
