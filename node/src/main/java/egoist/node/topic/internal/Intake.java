@@ -135,7 +135,12 @@ final class Intake {
         }
         matching.forEach(rule -> (accepted ? rule.delivered() : rule.refused()).increment());
         if (accepted && message.publishedRetained()) {
-            retain(message, replayed, items);
+            Change result = retain(message, replayed, items);
+            TopicKey key = new TopicKey(source, message.topic());
+            Last last = replayed && result.isVisible() ? numbers.get(key) : null;
+            if (last != null) { // a will may have hidden a later value, which subscribers then need again
+                numbers.put(key, new Last(last.number, last.unknownGaps, -1));
+            }
         } else if (accepted && !told && !wills.isSuperseded(message) && !message.isExpired(clock)) {
             items.add(message);
         }
@@ -164,7 +169,7 @@ final class Intake {
         }
     }
 
-    private void retain(Delivery message, boolean replayed, List<Delivery> items) {
+    private Change retain(Delivery message, boolean replayed, List<Delivery> items) {
         boolean expired = message.isExpired(clock);
         Change result = retained.put(expired ? message.emptied() : message, replayed);
         offerReplacement(message);
@@ -174,6 +179,7 @@ final class Intake {
         } else if (result != Change.OUTDATED && result != Change.ANTICIPATED && !expired) {
             items.add(message);
         }
+        return result;
     }
 
     private void offerReplacement(Delivery message) {

@@ -66,6 +66,29 @@ class StoredWillsTest extends StoreFixture {
     }
 
     @Test
+    void aValueThatAWillHasHiddenFollowsTheOlderOnesOfTheLog() {
+        connect(sensor);
+        session(hub).detach();
+        fleet.run(3);
+        hub.stop();
+        sensor.publish(durable("plug", "old").retained(true));
+        fleet.run(1);
+        sensor.diskStalls = true;
+        hub.start();
+        Feed watcher = hub.subscribe("plug");
+        fleet.run(2);
+        sensor.publish(draft("plug", "new").retained(true));
+        fleet.run(2);
+        hub.cut = true;
+        fleet.run(50);
+        assertEquals("plug=online*, plug=new, plug=offline", read(watcher));
+        hub.cut = false;
+        sensor.diskStalls = false;
+        fleet.run(70);
+        assertEquals("plug=old*, plug=new*", read(watcher));
+    }
+
+    @Test
     void aWillOutlastsAPowerCutOfAllMachines() {
         connect(sensor);
         fleet.run(3);
