@@ -113,7 +113,6 @@ public final class Outbound {
         start(dial);
     }
 
-    @GuardedBy("this")
     /**
      * Makes this node and another learn each other's current record. If the other node has restarted, the frames make
      * the stale connection fail, and the handshake of the next one carries the records.
@@ -127,6 +126,7 @@ public final class Outbound {
         }
     }
 
+    @GuardedBy("this")
     private void enqueue(int to, Outgoing frame) {
         Waiting queue = queue(to);
         if (queue == null) {
