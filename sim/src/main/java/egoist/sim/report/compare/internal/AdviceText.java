@@ -103,7 +103,7 @@ public final class AdviceText {
                 : " (" + row.lengthAgainst(baseline) + " than the running policy's row)";
         return "Deploy " + row.name() + ": it has " + gain(row) + beyond + missing(row)
                 + (facts.has("running")
-                        ? ". Run this where the overlay was founded or 'dev' was started:"
+                        ? ". Run this where the overlay was created or 'dev' was started:"
                         : ". If Egoist's nodes form the overlay, run this in the founder's folder:");
     }
 
