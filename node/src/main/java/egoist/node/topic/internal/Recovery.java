@@ -3,6 +3,7 @@ package egoist.node.topic.internal;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import egoist.node.identity.GlobalId;
+import egoist.node.internal.CourierNames;
 import egoist.node.stream.rule.Audience;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.internal.message.Body;
@@ -399,6 +400,11 @@ final class Recovery {
         }
         intake.retained.end(id);
         reportOutdated(id);
+    }
+
+    /** Returns whether a member has joined only to bring an order of the authority, as for {@code deploy}, and so has no messages. */
+    boolean isCourier(GlobalId id) {
+        return CourierNames.includes(known.get(id).getName()) && !positions.logs(id);
     }
 
     /** Reports a loss on any of a source's topics. */

@@ -176,6 +176,9 @@ final class RemovedSources {
 
     /** @param met whether this node has met the member */
     private void report(GlobalId id, Removal removal, boolean met) {
+        if (recovery.isCourier(id)) {
+            return;
+        }
         Origin origin = new Origin(id, id.toString(), removal.name().isEmpty() ? id.toString() : removal.name(), 0);
         long now = recovery.clock.millis();
         // A member that has left in order may have returned, and its new record is refused once the removal is known.

@@ -71,6 +71,7 @@ final class SourceLags {
                 && source.getCompleteMillis() == 0;
         // An expired member's gap is only postponed. However it was last seen, it may have run again since.
         return !recovery.runs.isSeenRemoved(absent)
+                && !recovery.isCourier(absent)
                 && (awaited || known.seemsExpired(absent))
                 && !recovery.intake
                         .rules()

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.Effort;
 import egoist.node.identity.GlobalId;
+import egoist.node.internal.CourierNames;
 import egoist.node.stream.rule.TopicRules;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -110,6 +111,21 @@ class KnownSourcesTest extends StoreFixture {
             items = news();
         }
         assertEquals(GAP, items);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCourierIsNoSourceUnlessItHasPublished(boolean hasPublished) {
+        String name = CourierNames.of(1);
+        hub.names.put(sensor.self(), name);
+        meetGuest(hasPublished);
+        hub.stop();
+        fleet.run(70);
+        hub.start();
+        fleet.run(3);
+        assertEquals(hasPublished ? List.of(name + " away") : List.of(), lags());
+        fleet.run(STARTED);
+        assertEquals(hasPublished ? GAP : "", news());
     }
 
     @Test

@@ -26,6 +26,7 @@ import java.util.Set;
 class Machine implements Surroundings, Store.Host, DirectLinks {
     GlobalId id;
     final Map<GlobalId, Standing> members = new HashMap<>();
+    final Map<GlobalId, String> names = new HashMap<>();
     final Set<GlobalId> removed = new HashSet<>();
 
     /** When the authority had invited those of them that it has revoked. */
@@ -254,7 +255,7 @@ class Machine implements Surroundings, Store.Host, DirectLinks {
 
     @Override
     public String verifiedName(GlobalId member) {
-        return "n" + member.low();
+        return names.getOrDefault(member, "n" + member.low());
     }
 
     @Override
