@@ -198,7 +198,7 @@ final class NodeSurroundings implements Surroundings {
                         one -> one.id(),
                         one -> new Term(
                                 one.name(),
-                                one.certificate().getNotBefore().getTime(),
+                                one.certificate().getNotBefore().toInstant().toEpochMilli(),
                                 one.end().toEpochMilli())));
     }
 
