@@ -15,8 +15,8 @@ import egoist.node.view.NodeListener;
 import java.io.IOException;
 
 /**
- * Creates the components of a {@link Node}, such as its transport, its peer and its streams, and connects them to each
- * other. It also starts and closes them in the right order.
+ * Creates the components of a {@link Node}, such as the network transport, the protocol's state machine and the TCP
+ * tunnels, and connects them to each other. It also starts and closes them in the right order.
  */
 final class NodeParts {
     final NodeCounters counters = new NodeCounters();

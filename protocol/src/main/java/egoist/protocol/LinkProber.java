@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the cost, such as the delay, of a direct link from this peer to every other peer, so that the policy can
- * compare possible neighbours. It pings each peer once per period, keeps a moving average of the results, and reports
- * peers that do not reply to {@link Membership}, the failure detector.
+ * compare possible neighbours. It pings each peer once per period, and keeps a moving average of the results. If a peer
+ * does not reply, it tells {@link Membership}, the failure detector.
  *
  * <p>The pings are spread over the period: each timer tick pings one range of peer ids, as {@link PingSchedule}
- * specifies. A few ticks later, the same range is checked for missing replies. This needs one bit per peer and no
- * stored send times. Pings to new peers and retries are sent outside this schedule, and are tracked in a short queue.
+ * specifies. A few ticks later, the same range is checked for missing replies. That check needs only one bit per peer.
+ * Pings to new peers and retries are sent outside this schedule, and are tracked in a short queue.
  */
 final class LinkProber {
     /** Each period, 1/{@code SILENT_SHARE} of the dead and of the distant members are pinged in case they answer. */

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * Creates the link-state announcements in which this peer lists its own links and their costs for all other peers. By
+ * Creates the link-state announcements that tell all other peers of this peer's links and their costs. By
  * default, the peer announces when its links change, and repeats an unchanged announcement at long intervals. A token
  * bucket limits the rate, with one new token per {@code announce-interval}. With the setting
  * {@code announce: periodic}, the peer announces at a fixed interval instead, as in the EGOIST paper.

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * time, this class advances the {@link Simulator} to that time.
  *
  * <p>From the first query on, it also records every change of the links, so that it can answer queries about past
- * times. The application can therefore compute its messages one after another, and all messages see the same sequence
- * of changes.
+ * times. The application needs that because it simulates each message's whole delivery before it begins the next
+ * message, which may have been sent in the meantime.
  *
  * @hidden
  */

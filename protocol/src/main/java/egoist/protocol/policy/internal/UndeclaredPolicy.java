@@ -8,8 +8,8 @@ import egoist.protocol.policy.WiringProblem;
 /**
  * Wraps a user-written neighbour selection policy that does not list its inputs in {@link WiringPolicy#reads}. Before
  * each call, the wrapper removes from the peer's current links those that the peer may not keep, such as a link to a
- * neighbour that seems to have crashed or is leaving. The policy can therefore safely return its current links.
- * {@link DeclaredPolicy} does the same for policies that do list their inputs.
+ * neighbour that seems to have crashed or is leaving. The policy can therefore safely keep all links that it is shown.
+ * Policies that do list their inputs are wrapped in {@link DeclaredPolicy} instead.
  */
 public record UndeclaredPolicy(WiringPolicy policy) implements ForwardingPolicy {
     public static boolean wraps(WiringPolicy policy) {

@@ -21,8 +21,8 @@ import org.apache.commons.math3.util.Precision;
  * the lowest-scoring competitors with random peers, and resets all scores.
  *
  * <p>The model is based on descriptions of the paper. A round is the time between two periodic choices of links. The
- * parameter {@code random} sets aside a share of the links for trying random peers, and each round replaces half that
- * many neighbours, rounded up. A block that only one competitor delivers scores nothing.
+ * parameter {@code random} sets how many competitors a round replaces: half of {@code random} times the number of
+ * links, rounded up. A block that only one competitor delivers scores nothing.
  */
 @UnenforcedReads
 public final class Scramble implements WiringPolicy {

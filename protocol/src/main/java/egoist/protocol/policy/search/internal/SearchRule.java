@@ -8,8 +8,9 @@ import egoist.protocol.random.SplitMix64;
 
 /**
  * The settings of the local search ({@link SwapSearch}) that improves a peer's links by replacing one link at a time.
- * Each replacement is called a <em>swap</em>. The settings determine how much the peer must save before it changes any
- * link, how often the search restarts from random links, in which order it tries swaps, and when it gives up early.
+ * Each replacement is called a <em>swap</em>. The settings determine how much shorter the peer's paths must become
+ * before it changes any link, how often the search restarts from random links, in which order it tries swaps, and when
+ * it gives up early.
  *
  * @param threshold fraction of its cost, from 0 to 1, that a decision's swaps must together save for the peer to adopt
  *     them
