@@ -178,7 +178,7 @@ public final class StoredTime {
             }
             if (restartsIfOutranked && clock.evidence().isOutranked()) {
                 return Optional.of(
-                        "members know a later run of this node, as after a restore with a clock that is behind");
+                        "members know a later run of this node: a copy of it has started, or it was restored with a clock that is behind");
             }
             // The member that confirmed the machine's clock may have had the same wrong time.
             boolean loweredInError =

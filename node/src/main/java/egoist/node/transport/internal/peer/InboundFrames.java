@@ -409,12 +409,13 @@ public final class InboundFrames implements Connection.FrameReceiver {
             context.counters().rejected("refused-duplicate-id");
             hooks.runsTwice(from);
             context.reporter()
-                    .happened(new NodeEvent(
-                            NodeEvent.Kind.WARNING,
-                            from.node().id().toString(),
-                            "duplicate-id",
-                            "that member is connected to another machine with this node's key, and keeps that connection."
-                                    + " If this machine is a copy, run 'egoist node join' here under a new name"));
+                    .happened(
+                            new NodeEvent(
+                                    NodeEvent.Kind.WARNING,
+                                    from.node().id().toString(),
+                                    "duplicate-id",
+                                    "that member is connected to another machine with this node's key, and keeps that connection."
+                                            + " If this machine is a copy, run 'egoist node join' here with a new name or token"));
         } else if (reject.getReason() == Reject.Reason.ADMISSION) {
             hooks.notAdmitted(from, Handshake.text(reject));
         } else {
