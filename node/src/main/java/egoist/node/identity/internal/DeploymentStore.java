@@ -77,10 +77,13 @@ public final class DeploymentStore {
         return DeploymentState.newBuilder().setNumber(number).setStage(stage).build();
     }
 
-    /** Notes what the node has done with a deployment. */
+    /**
+     * Notes what the node has done with a deployment. One that the node follows is stored at once, so that a crash cannot
+     * bring back earlier settings. If that fails, {@link #reload} tries again and reports the problem.
+     */
     public void report(Deployment deployment, Stage stage) {
-        if (stage != Stage.FAILED) {
-            followed.add(deployment);
+        if (stage != Stage.FAILED && followed.add(deployment)) {
+            followed.reload();
         }
         reported = state(deployment.number(), stage);
     }

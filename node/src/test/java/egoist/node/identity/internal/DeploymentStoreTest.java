@@ -76,7 +76,7 @@ class DeploymentStoreTest {
     }
 
     @Test
-    void theLastFollowedOneOutlastsFailuresAndRestarts() throws Exception {
+    void theLastFollowedOneOutlastsFailuresAndCrashes() throws Exception {
         Random random = new Random(2);
         DeploymentStore store = open();
         Deployment followed = null;
@@ -88,7 +88,9 @@ class DeploymentStoreTest {
                 store.report(signed(number), stage);
                 followed = stage == Stage.FAILED ? followed : signed(number);
             }
-            store.reload();
+            if (random.nextBoolean()) { // otherwise a crash may come before the node's next poll
+                store.reload();
+            }
             store = random.nextBoolean() ? open() : store;
             assertEquals(followed, store.followed());
             assertEquals(signed(number), store.latest());
