@@ -27,6 +27,7 @@ import egoist.node.topic.Subscription;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.TopicItem;
 import egoist.node.topic.TopicMessage;
+import egoist.node.view.Member;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -175,10 +176,34 @@ class HistoriesInProcessTest {
         authority.invite(name);
         authority.remove(name);
         await("the withdrawal", this::missingOrders);
-        for (int i = 0; i < 20; i++) { // nodes look for removals once a second
+        letNodesPoll();
+        // A node that takes a member for failed reports the gap only when that member returns.
+        await("the members to be listed as alive", this::takenForFailed);
+        letNodesPoll();
+        return ledger.excuse(name);
+    }
+
+    /** Nodes look for removals and returns once a second. */
+    private void letNodesPoll() throws Exception {
+        for (int i = 0; i < 20; i++) {
             tick();
         }
-        return ledger.excuse(name);
+    }
+
+    /** Returns the pairs of remaining members in which the first does not list the second as alive. */
+    private List<String> takenForFailed() {
+        List<String> pairs = new ArrayList<>();
+        for (int member : history.remaining()) {
+            List<String> alive = running.get(member).node.members().stream()
+                    .filter(other -> other.state() == Member.State.ALIVE)
+                    .map(Member::id)
+                    .toList();
+            history.remaining().stream()
+                    .filter(other ->
+                            !alive.contains(running.get(other).node.id().toString()))
+                    .forEach(other -> pairs.add("failed-" + member + "-" + other));
+        }
+        return pairs;
     }
 
     private void start(int member) throws IOException {
