@@ -152,8 +152,9 @@ class OwnScriptsTest {
             """);
         run("late.py").expect(0);
         String said = Files.readString(results().resolve("late.py.log"));
-        assertTrue(said.contains("skip.txt does not re-run finished cells"), said);
-        assertTrue(said.contains("helper.py does not re-run finished cells") && !said.contains("fractions"), said);
+        assertTrue(said.contains("skip.txt does not re-run finished simulations"), said);
+        assertTrue(
+                said.contains("helper.py does not re-run finished simulations") && !said.contains("fractions"), said);
     }
 
     /** Each program fails in a different way, in a separate cell, and leaves no process behind. */

@@ -78,7 +78,7 @@ class Reads:
                 print(f"egoist: the results get no copy of {file}; to have one, read or import it outside of measure", file=sys.stderr)
                 return
             print(
-                f"egoist: a change of {file} does not re-run finished cells; keep it beside the script"
+                f"egoist: a change of {file} does not re-run finished simulations; keep it beside the script"
                 f" and read or import it outside of {'choose' if self.during == 'load' else self.during}, or run with --force",
                 file=sys.stderr,
             )
