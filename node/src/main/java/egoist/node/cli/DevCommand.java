@@ -29,6 +29,7 @@ import egoist.protocol.PeerRecipe;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -124,6 +125,9 @@ final class DevCommand implements Callable<Integer> {
             defaultValue = "0",
             description = "Stop after this many seconds; 0 runs until interrupted (default: ${DEFAULT-VALUE}).")
     private long seconds;
+
+    @Option(names = "--details", description = "Also print route changes, and the trees along which messages spread.")
+    private boolean details;
 
     private final CountDownLatch ended = new CountDownLatch(1);
     private final CountDownLatch done = new CountDownLatch(1);
@@ -237,8 +241,9 @@ final class DevCommand implements Callable<Integer> {
             DevNodes devOverlay, DevFolder folder, StatusServer api, String overlayOption, StartProgress progress)
             throws Exception {
         PrintWriter out = spec.commandLine().getOut();
-        try (DevStreams streams = new DevStreams(devOverlay.running(), out);
-                DevMessages messages = new DevMessages(devOverlay.running(), out, api::showSpread)) {
+        PrintWriter events = details ? out : new PrintWriter(Writer.nullWriter());
+        try (DevStreams streams = new DevStreams(devOverlay.running(), events);
+                DevMessages messages = new DevMessages(devOverlay.running(), events, api::showSpread)) {
             String address = "127.0.0.1:" + api.port();
             out.println(
                     "a bootstrap node and " + nodes + " nodes run on 127.0.0.1, k " + degree() + ", epoch " + epoch);

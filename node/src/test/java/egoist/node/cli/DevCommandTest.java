@@ -58,7 +58,7 @@ class DevCommandTest {
     }
 
     private static Process start() throws IOException {
-        return new ProcessBuilder(ClassPath.nodeCommand("dev", "--api-port=0", "--for=120"))
+        return new ProcessBuilder(ClassPath.nodeCommand("dev", "--api-port=0", "--for=120", "--details"))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
     }
