@@ -3,8 +3,10 @@ package egoist.benchmarks;
 import egoist.protocol.overlay.JGraphTDijkstra;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BestResponse;
+import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -22,7 +24,8 @@ import org.openjdk.jmh.annotations.Warmup;
  * Compares the speed of three implementations of a peer's search for the links that give it the shortest paths. The
  * first is Egoist's optimized search. The second is a naive search that computes paths with the graph library JGraphT.
  * The third is {@link AllPairsSwapSearch}, which combines all-pairs shortest paths with a k-medoids algorithm. All
- * three choose the same links.
+ * three choose the same links. The first two are also timed on the algorithm of the original client, which replaces
+ * at most one link in a decision.
  *
  * <p>One operation is one peer's choice of five links, in an overlay whose peers have already optimized their links.
  * Every invocation repeats the same {@value #DECISIONS} choices.
@@ -44,7 +47,13 @@ public class DefinitionBenchmark extends LauncherForks {
     private final WiringPolicy engine = new BestResponse();
     private final WiringPolicy definition = BestResponse.byDefinition(JGraphTDijkstra::new);
     private final WiringPolicy allPairs = new AllPairsSwapSearch();
+    private final WiringPolicy oneSwap = oneSwap("fast");
+    private final WiringPolicy plainOneSwap = oneSwap("plain");
     private WiringProblem[] problems = {};
+
+    private static WiringPolicy oneSwap(String search) {
+        return WiringPolicies.registry().get("best-response-one-swap").create(Map.of("search", search));
+    }
 
     @Setup
     public void settle() {
@@ -75,5 +84,17 @@ public class DefinitionBenchmark extends LauncherForks {
     @OperationsPerInvocation(DECISIONS)
     public Wiring allPairs() {
         return decide(allPairs);
+    }
+
+    @Benchmark
+    @OperationsPerInvocation(DECISIONS)
+    public Wiring oneSwapEngine() {
+        return decide(oneSwap);
+    }
+
+    @Benchmark
+    @OperationsPerInvocation(DECISIONS)
+    public Wiring oneSwapJgrapht() {
+        return decide(plainOneSwap);
     }
 }

@@ -97,12 +97,12 @@ public final class BestResponse implements PolicyHooks, PolicyHints, CompactRead
      * @param paths creates the shortest-path search for each thread
      */
     public static BestResponse byDefinition(Supplier<ShortestPaths> paths) {
-        return new BestResponse().plain(paths);
+        return new BestResponse().using(() -> SwapSearch.plain(paths.get()));
     }
 
-    /** Returns this policy with the reference implementation of the search. */
-    BestResponse plain(Supplier<ShortestPaths> paths) {
-        return new BestResponse(rule, ThreadLocal.withInitial(() -> SwapSearch.plain(paths.get())), use);
+    /** Returns this policy with another implementation of the search, of which each thread gets an instance. */
+    BestResponse using(Supplier<SwapSearch> searches) {
+        return new BestResponse(rule, ThreadLocal.withInitial(searches), use);
     }
 
     @Override

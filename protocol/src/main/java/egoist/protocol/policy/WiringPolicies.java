@@ -21,7 +21,9 @@ import egoist.protocol.policy.runtime.Budgeted;
 import egoist.protocol.policy.runtime.CountedHops;
 import egoist.protocol.policy.runtime.EntryLimits;
 import egoist.protocol.policy.runtime.LimitedLinks;
+import egoist.protocol.policy.search.SwapSearch;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +35,12 @@ import java.util.stream.Stream;
  * {@code DeclaredPolicy.of}, so that reading any other input throws an exception.
  */
 public final class WiringPolicies {
+    private static final Parameter IMPLEMENTATION = Parameter.choice(
+            "search",
+            "fast",
+            List.of("fast", "plain"),
+            "plain: the definition, with JGraphT's shortest paths; the same links, hundreds of times slower");
+
     private static final List<Parameter> SEARCH = and(
             Parameter.integer(
                     "starts",
@@ -47,11 +55,7 @@ public final class WiringPolicies {
                     List.of("steepest", "block"),
                     "steepest: always the best of all swaps; block: the best of a block of ids, faster if there are"
                             + " many swaps"),
-            Parameter.choice(
-                    "search",
-                    "fast",
-                    List.of("fast", "plain"),
-                    "plain: the definition, with JGraphT's shortest paths; the same links, hundreds of times slower"));
+            IMPLEMENTATION);
 
     private static final Parameter SAMPLE =
             Parameter.integer("sample", 20, 1, 100_000, "m, number of candidates besides the present neighbours");
@@ -81,13 +85,13 @@ public final class WiringPolicies {
                             "balanced-best-response",
                             "best response that avoids busy peers while there are others;"
                                     + " links carry traffic in both directions",
-                            LimitedLinks.with(BalancedLinks.BUSY_AT, CountedHops.VALIDATION),
+                            LimitedLinks.with(BalancedLinks.BUSY_AT, IMPLEMENTATION, CountedHops.VALIDATION),
                             WiringPolicies::balanced)
                     .add(
                             "best-response-one-swap",
                             "the 2009 client: the best link replaces a random one",
-                            List.of(),
-                            p -> new OneSwapBestResponse())
+                            List.of(IMPLEMENTATION),
+                            p -> new OneSwapBestResponse(search(p)))
                     .add(
                             "epsilon-best-response",
                             "best response, adopted only if it lowers the peer's cost by more than the share epsilon",
@@ -116,8 +120,10 @@ public final class WiringPolicies {
                                     Parameter.integer(
                                             "donated", 2, 2, 64, "links donated: two for each ring, so an even number"),
                                     Parameter.number(
-                                            "epsilon", 0.0, 0, 1, "share of its cost that a peer must save to rewire")),
-                            p -> new HybridBestResponse(p.integer("donated"), List.of(), p.number("epsilon")))
+                                            "epsilon", 0.0, 0, 1, "share of its cost that a peer must save to rewire"),
+                                    IMPLEMENTATION),
+                            p -> new HybridBestResponse(
+                                    p.integer("donated"), List.of(), p.number("epsilon"), search(p)))
                     .add(
                             "optimal",
                             "the optimum by exhaustive search; rejects sizes that take too long",
@@ -146,10 +152,10 @@ public final class WiringPolicies {
                     .add(
                             "sampled-best-response",
                             "best response among a random sample of the peers",
-                            and(SAMPLE, SAMPLED_GAIN),
+                            and(SAMPLE, SAMPLED_GAIN, IMPLEMENTATION),
                             p -> {
                                 SampledBestResponse policy = new SampledBestResponse(
-                                        p.integer("sample"), p.integer("sample"), 0, p.number("epsilon"));
+                                        p.integer("sample"), p.integer("sample"), 0, steepest(p.number("epsilon"), p));
                                 return LinkRules.apply(policy, policy.bothWays(), p);
                             })
                     .add(
@@ -170,9 +176,13 @@ public final class WiringPolicies {
                                             SampledBestResponse.MAX_DRAWN,
                                             "m', number of random peers that the sample is chosen from"),
                                     Parameter.integer("radius", 2, 0, 100, "r, radius of the neighbourhood in hops"),
-                                    SAMPLED_GAIN),
+                                    SAMPLED_GAIN,
+                                    IMPLEMENTATION),
                             p -> new SampledBestResponse(
-                                    p.integer("sample"), p.integer("drawn"), p.integer("radius"), p.number("epsilon")))
+                                    p.integer("sample"),
+                                    p.integer("drawn"),
+                                    p.integer("radius"),
+                                    steepest(p.number("epsilon"), p)))
                     .add(
                             "min-max-best-response",
                             "the k links that minimise the cost of the worst target; practical for up to hundreds of peers",
@@ -198,21 +208,34 @@ public final class WiringPolicies {
                     .add(
                             "capped-best-response",
                             "best response without links to peers that have n^gamma in-links",
-                            List.of(Parameter.number(
-                                    "gamma", 0.5, 0, 1, "exponent of the cap on in-links; 1 for no cap")),
-                            p -> new InDegreeCap(p.number("gamma"))))));
+                            List.of(
+                                    Parameter.number(
+                                            "gamma", 0.5, 0, 1, "exponent of the cap on in-links; 1 for no cap"),
+                                    IMPLEMENTATION),
+                            p -> new InDegreeCap(p.number("gamma"), steepest(0, p))))));
 
     private WiringPolicies() {}
 
     private static WiringPolicy bestResponse(double threshold, int earlyStop, Parameters parameters) {
         SwapOrder order = parameters.choice("swaps").equals("block") ? SwapOrder.BLOCK : SwapOrder.STEEPEST;
-        BestResponse fast = new BestResponse(threshold, parameters.integer("starts"), order, earlyStop);
-        BestResponse policy = parameters.choice("search").equals("plain") ? fast.plain(JGraphTDijkstra::new) : fast;
+        BestResponse policy =
+                new BestResponse(threshold, parameters.integer("starts"), order, earlyStop).using(search(parameters));
         return LinkRules.apply(policy, policy.bothWays(), parameters);
     }
 
+    /** Returns the best response that a variant without the parameters {@code starts} and {@code swaps} builds on. */
+    private static BestResponse steepest(double threshold, Parameters parameters) {
+        return new BestResponse(threshold).using(search(parameters));
+    }
+
+    private static Supplier<SwapSearch> search(Parameters parameters) {
+        return parameters.choice("search").equals("plain")
+                ? () -> SwapSearch.plain(new JGraphTDijkstra())
+                : SwapSearch::fast;
+    }
+
     private static WiringPolicy balanced(Parameters parameters) {
-        WiringPolicy policy = new BalancedLinks(new BestResponse().bothWays(), parameters.integer("busy-at"));
+        WiringPolicy policy = new BalancedLinks(steepest(0, parameters).bothWays(), parameters.integer("busy-at"));
         return CountedHops.of(LimitedLinks.of(policy, parameters), parameters);
     }
 

@@ -101,12 +101,7 @@ class OverlayRunTest {
     }
 
     static List<WiringPolicy> policies() {
-        return List.of(
-                new KRandom(),
-                new KClosest(),
-                new KRegular(),
-                new HybridBestResponse(2, List.of(), 0),
-                new BestResponse());
+        return List.of(new KRandom(), new KClosest(), new KRegular(), new HybridBestResponse(), new BestResponse());
     }
 
     @ParameterizedTest

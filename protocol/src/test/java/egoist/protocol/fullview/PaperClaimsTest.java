@@ -12,6 +12,7 @@ import egoist.protocol.message.MessageCodec;
 import egoist.protocol.policy.BestResponse;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.bestresponse.HybridBestResponse;
+import egoist.protocol.policy.search.SwapSearch;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -176,7 +177,7 @@ class PaperClaimsTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void theDonatedRingKeepsTheOverlayConnectedAfterACrash(long seed) {
-        PeerConfig config = Configs.of(DEGREE, new HybridBestResponse(2, List.of(), 0.1));
+        PeerConfig config = Configs.of(DEGREE, new HybridBestResponse(2, List.of(), 0.1, SwapSearch::fast));
         TinyWorld world = new TinyWorld(PEERS, config, seed);
         world.joinAll();
         world.run(400);

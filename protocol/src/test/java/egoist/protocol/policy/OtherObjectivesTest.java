@@ -122,11 +122,12 @@ class OtherObjectivesTest {
                 popularity[target] += peer == problem.self() ? 0 : 1;
             }
         }
-        Wiring capped = new InDegreeCap(0.2).choose(problem);
+        Wiring capped = new InDegreeCap(0.2, new BestResponse()).choose(problem);
         for (int neighbour : capped.toArray()) {
             assertTrue(popularity[neighbour] < 3, "seed " + seed + ": " + neighbour);
         }
         assertEquals(3, capped.size());
-        assertEquals(new BestResponse().choose(problem), new InDegreeCap(1).choose(problem), "no cap");
+        assertEquals(
+                new BestResponse().choose(problem), new InDegreeCap(1, new BestResponse()).choose(problem), "no cap");
     }
 }

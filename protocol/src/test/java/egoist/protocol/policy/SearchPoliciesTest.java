@@ -12,6 +12,7 @@ import egoist.protocol.policy.bestresponse.HybridBestResponse;
 import egoist.protocol.policy.bestresponse.OneSwapBestResponse;
 import egoist.protocol.policy.bestresponse.OptimalWiring;
 import egoist.protocol.policy.bestresponse.RandomProblems;
+import egoist.protocol.policy.search.SwapSearch;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -106,8 +107,8 @@ class SearchPoliciesTest {
         int swapped = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
             WiringProblem problem = RandomProblems.problem(seed, 20);
-            Wiring chosen = new OneSwapBestResponse().choose(problem);
-            assertEquals(chosen, new OneSwapBestResponse().choose(problem), "seed " + seed);
+            Wiring chosen = new OneSwapBestResponse(SwapSearch::fast).choose(problem);
+            assertEquals(chosen, new OneSwapBestResponse(SwapSearch::fast).choose(problem), "seed " + seed);
             LinkChoice choice = LinkChoice.of(problem, new int[0]);
             assertEquals(choice.free(), chosen.size(), "seed " + seed);
             if (choice.start().length == choice.free()) {
@@ -144,8 +145,8 @@ class SearchPoliciesTest {
                     IntStream.range(0, chosen.size()).filter(chosen::donated).count();
             assertTrue(donated <= 2 && chosen.size() <= problem.degree(), "seed " + seed + ": " + chosen);
         }
-        assertThrows(IllegalArgumentException.class, () -> new HybridBestResponse(3, List.of(), 0));
-        assertThrows(IllegalArgumentException.class, () -> new HybridBestResponse(4, List.of(1), 0));
+        assertThrows(IllegalArgumentException.class, () -> new HybridBestResponse(3, List.of(), 0, SwapSearch::fast));
+        assertThrows(IllegalArgumentException.class, () -> new HybridBestResponse(4, List.of(1), 0, SwapSearch::fast));
     }
 
     @Test

@@ -174,7 +174,7 @@ class WiringGameTest {
     void aSampledStartIsTwoEpochsAmongTwentyCandidates() {
         CostTable network = PlaneWorld.of(60, 4);
         WiringPolicy patient = new BestResponse(1);
-        WiringPolicy sampled = new SampledBestResponse(20, 20, 0, 0);
+        WiringPolicy sampled = new SampledBestResponse(20, 20, 0, new BestResponse());
         Wiring[] two = play(sampled, network, 3, 4, Map.of("epochs", 2)).wirings();
         assertArrayEquals(
                 two, play(patient, network, 3, 4, Map.of("start", "sampled")).wirings());

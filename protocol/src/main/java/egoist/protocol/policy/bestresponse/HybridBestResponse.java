@@ -11,6 +11,7 @@ import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.search.SearchRule;
 import egoist.protocol.policy.search.SwapSearch;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A neighbour selection policy that reserves some of a peer's links to keep the overlay connected while peers join and
@@ -22,11 +23,11 @@ public final class HybridBestResponse implements WiringPolicy, PolicyHints, Seek
     private final int donated;
     private final int[] offsets;
     private final SearchRule rule;
-    private final ThreadLocal<SwapSearch> search = ThreadLocal.withInitial(SwapSearch::fast);
+    private final ThreadLocal<SwapSearch> search;
 
     /** Creates the policy with two donated links, which form one ring in order of id. */
     public HybridBestResponse() {
-        this(2, List.of(), 0);
+        this(2, List.of(), 0, SwapSearch::fast);
     }
 
     /**
@@ -34,9 +35,10 @@ public final class HybridBestResponse implements WiringPolicy, PolicyHints, Seek
      * @param offsets for each of the {@code donated / 2} rings, the distance to the neighbour in the order of members,
      *     at least 1; if empty, the offsets are spread evenly, starting at 1
      * @param threshold as in {@link BestResponse}, for the links that are not donated
+     * @param searches creates the search for each thread
      * @throws IllegalArgumentException if the arguments conflict
      */
-    public HybridBestResponse(int donated, List<Integer> offsets, double threshold) {
+    public HybridBestResponse(int donated, List<Integer> offsets, double threshold, Supplier<SwapSearch> searches) {
         if (donated < 2 || donated % 2 != 0) {
             throw new RefusalException("donated links come in pairs, 2, 4, 6 and so on, not " + donated);
         }
@@ -50,6 +52,7 @@ public final class HybridBestResponse implements WiringPolicy, PolicyHints, Seek
         this.donated = donated;
         this.offsets = offsets.stream().mapToInt(Integer::intValue).toArray();
         this.rule = new SearchRule(threshold, 1, SwapOrder.STEEPEST);
+        this.search = ThreadLocal.withInitial(searches);
     }
 
     @Override

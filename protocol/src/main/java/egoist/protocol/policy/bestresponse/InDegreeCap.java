@@ -22,11 +22,15 @@ import java.util.stream.IntStream;
  */
 public final class InDegreeCap implements WiringPolicy, PolicyHints {
     private final double gamma;
-    private final BestResponse search = new BestResponse();
+    private final BestResponse search;
 
-    /** @param gamma exponent of the cap, 0 to 1; 1 is no cap */
-    public InDegreeCap(double gamma) {
+    /**
+     * @param gamma exponent of the cap, 0 to 1; 1 is no cap
+     * @param search chooses among the peers below the cap
+     */
+    public InDegreeCap(double gamma, BestResponse search) {
         this.gamma = gamma;
+        this.search = search;
     }
 
     @Override

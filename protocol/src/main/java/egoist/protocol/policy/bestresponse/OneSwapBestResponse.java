@@ -7,6 +7,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.search.SwapSearch;
 import egoist.protocol.random.SplitMix64;
+import java.util.function.Supplier;
 
 /**
  * The neighbour selection policy of the original EGOIST client. Each time a peer reconsiders its links, it picks one
@@ -17,7 +18,12 @@ import egoist.protocol.random.SplitMix64;
 public final class OneSwapBestResponse implements WiringPolicy, SeeksAllPaths {
     private static final int[] NONE = {};
 
-    private final ThreadLocal<SwapSearch> search = ThreadLocal.withInitial(SwapSearch::fast);
+    private final ThreadLocal<SwapSearch> search;
+
+    /** @param searches creates the search for each thread */
+    public OneSwapBestResponse(Supplier<SwapSearch> searches) {
+        this.search = ThreadLocal.withInitial(searches);
+    }
 
     @Override
     public Wiring choose(WiringProblem problem) {

@@ -50,14 +50,10 @@ public final class SampledBestResponse implements WiringPolicy, PolicyHints, Com
      * @param sample m, number of candidates, at least 1
      * @param drawn m', number of random peers they are chosen from, at least m; m for no bias
      * @param radius r, radius around a candidate in hops, 0 or more
-     * @param threshold as in {@link BestResponse}
+     * @param search chooses among the sample
      * @throws IllegalArgumentException if the values contradict each other
      */
-    public SampledBestResponse(int sample, int drawn, int radius, double threshold) {
-        this(sample, drawn, radius, new BestResponse(threshold));
-    }
-
-    private SampledBestResponse(int sample, int drawn, int radius, BestResponse search) {
+    public SampledBestResponse(int sample, int drawn, int radius, BestResponse search) {
         if (drawn < sample) {
             throw new ConflictException(
                     "'drawn' must be at least 'sample', of which it is chosen: " + drawn + " < " + sample,

@@ -38,14 +38,16 @@ class SampledBestResponseTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void aSampleOfEveryoneIsBestResponse(long seed) {
         WiringProblem problem = problem(60, seed);
-        assertEquals(new BestResponse().choose(problem), new SampledBestResponse(60, 60, 0, 0).choose(problem));
+        assertEquals(
+                new BestResponse().choose(problem),
+                new SampledBestResponse(60, 60, 0, new BestResponse()).choose(problem));
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void linksOnlyWithinTheSampleAndIsTheBestOfIt(long seed) {
         WiringProblem problem = problem(60, seed);
-        SampledBestResponse policy = new SampledBestResponse(8, 8, 0, 0);
+        SampledBestResponse policy = new SampledBestResponse(8, 8, 0, new BestResponse());
         int[] candidates = policy.candidates(problem);
         assertTrue(candidates.length <= 8 + 3 + 8, "seed " + seed + ": " + candidates.length);
         Wiring chosen = policy.choose(problem);
@@ -57,7 +59,7 @@ class SampledBestResponseTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void theBiasedSampleHoldsTheBestRankedPeers(long seed) {
         WiringProblem problem = problem(40, seed);
-        int[] biased = new SampledBestResponse(6, 40, 2, 0).candidates(problem);
+        int[] biased = new SampledBestResponse(6, 40, 2, new BestResponse()).candidates(problem);
         int[] byDefinition = IntStream.range(0, 40)
                 .filter(peer -> peer != problem.self())
                 .boxed()
@@ -111,12 +113,12 @@ class SampledBestResponseTest {
                 null,
                 Wiring.of(1),
                 5);
-        Wiring chosen = new SampledBestResponse(4, 4, 0, 0).choose(problem);
+        Wiring chosen = new SampledBestResponse(4, 4, 0, new BestResponse()).choose(problem);
         assertTrue(chosen.contains(28) && chosen.contains(29), chosen.toString());
     }
 
     @Test
     void drawnMustBeAtLeastTheSampleSize() {
-        assertThrows(IllegalArgumentException.class, () -> new SampledBestResponse(20, 10, 2, 0));
+        assertThrows(IllegalArgumentException.class, () -> new SampledBestResponse(20, 10, 2, new BestResponse()));
     }
 }
