@@ -4,8 +4,8 @@
  * <em>wiring</em>.
  *
  * <p>Start reading at {@link WiringPolicy}, which has an example, and then read its input, {@link WiringProblem}.
- * {@link BestResponse} is Egoist's own policy, and {@link WiringPolicies} lists the built-in policies by name. A new
- * one also needs a profile in the simulator; {@code .github/extending.md} has the steps.
+ * {@link BestResponse} is Egoist's own policy, and {@link WiringPolicies} lists the built-in policies by name.
+ * {@code .github/extending.md} says how to add one.
  *
  * <h2>Classes</h2>
  *

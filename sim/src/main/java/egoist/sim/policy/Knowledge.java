@@ -1,5 +1,8 @@
 package egoist.sim.policy;
 
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
+
 /**
  * The information that a peer needs in order to run a neighbour selection policy. For example, one policy needs only
  * the list of members, while another needs the link costs between all pairs of peers. The simulator shows this
@@ -22,6 +25,17 @@ public enum Knowledge {
 
     Knowledge(String text) {
         this.text = text;
+    }
+
+    /** Returns what a policy with a declaration of inputs knows if peers have full views. */
+    public static Knowledge of(Reads reads) {
+        if (!reads.isDeclared() || reads.has(Input.LINKS)) {
+            return LINK_STATE;
+        }
+        if (reads.hasAny(Input.COSTS, Input.VIEW) || reads.count(Input.NEAREST) > 0) {
+            return reads.scoresDeliveries() ? DELIVERIES_AND_OWN_COSTS : OWN_COSTS;
+        }
+        return reads.has(Input.SAMPLE) ? SAMPLED_COSTS : reads.scoresDeliveries() ? DELIVERIES : MEMBERS;
     }
 
     @Override

@@ -1,5 +1,10 @@
 package egoist.sim.policy;
 
+import egoist.protocol.parameter.Registry;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.WiringPolicies;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.runtime.DeclaredPolicy;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,8 +23,8 @@ import java.util.function.Predicate;
  * @param differences how this implementation differs from the source
  * @param decision the work of a decision among all peers
  * @param traffic the formula for the control traffic in the mode without simulated messages ({@code mode: game})
- * @param style the number of its line style in charts, which no other policy has; {@link #NO_STYLE} to derive one from
- *     its label
+ * @param style the number of its line style in charts, or {@link #NO_STYLE} for a free one that is derived from its
+ *     label. Numbers only keep the look that older policies have in published charts, so a new policy has none
  * @param referenceRank ratios refer to the policy of a run that has the least positive rank; 0 for never
  * @param fasterVariant what to simulate instead with thousands of peers; may be empty
  * @param onlyMembers whether given parameters make a peer decide by the list of members alone
@@ -105,7 +110,17 @@ public record PolicyProfile(
         PublishedProfiles.all()
                 .forEach(each ->
                         profiles.put(each.name, each.has(Trait.OTHER_SYSTEM).build()));
+        WiringPolicies.registry()
+                .entries()
+                .forEach(entry -> profiles.computeIfAbsent(entry.name(), name -> derived(entry)));
         return Map.copyOf(profiles);
+    }
+
+    /** Returns the profile of a built-in policy for which none is listed. */
+    static PolicyProfile derived(Registry.Entry<WiringPolicy> entry) {
+        Reads reads = entry.create(Map.of()).reads(DeclaredPolicy.ANY_DEGREE);
+        return profile(entry.name(), "this project", Knowledge.of(reads), "None.")
+                .build();
     }
 
     /** Returns the profile of a built-in policy, or empty for any other name. */

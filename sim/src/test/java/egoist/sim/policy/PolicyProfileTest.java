@@ -1,12 +1,15 @@
 package egoist.sim.policy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.policy.WiringPolicies;
 import egoist.sim.scenario.ScenarioRegistries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,12 +38,23 @@ class PolicyProfileTest {
     private static final Pattern ABOUT_POLICIES = Pattern.compile("(?i)policy|policies|(choice|selection).*name");
 
     @Test
-    void profilesAndRegistryHaveTheSamePolicies() {
-        List<String> described = Stream.concat(EgoistProfiles.all().stream(), PublishedProfiles.all().stream())
+    void everyPolicyHasOneProfileAndEveryProfileAPolicy() {
+        Set<String> unlisted = new HashSet<>(NAMES);
+        Stream.concat(EgoistProfiles.all().stream(), PublishedProfiles.all().stream())
                 .map(profile -> profile.build().name())
-                .sorted()
-                .toList();
-        assertEquals(NAMES.stream().sorted().toList(), described);
+                .forEach(name -> assertTrue(unlisted.remove(name), name + " is listed twice, or not registered"));
+        unlisted.forEach(name -> assertTrue(PolicyProfile.of(name).isPresent(), name + " needs a profile"));
+    }
+
+    @Test
+    void aProfileThatIsNotListedFollowsFromTheDeclaredInputs() {
+        Map.of("k-random", Knowledge.MEMBERS, "k-closest", Knowledge.OWN_COSTS, "best-response", Knowledge.LINK_STATE)
+                .forEach((name, knows) -> {
+                    PolicyProfile derived =
+                            PolicyProfile.derived(WiringPolicies.registry().get(name));
+                    assertEquals(knows, derived.knows(), name);
+                    assertEquals(PolicyProfile.NO_STYLE, derived.style());
+                });
     }
 
     @Test

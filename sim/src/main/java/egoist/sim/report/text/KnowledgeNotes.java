@@ -41,7 +41,7 @@ final class KnowledgeNotes {
                     ? Reads.UNDECLARED
                     : PolicyDecorator.unwrap(made).reads(degree);
             Knowledge knows = own.isDeclared()
-                    ? knowledge(own)
+                    ? Knowledge.of(own)
                     : PolicyProfile.orOwn(policy.name())
                             .knows(policy.selection().values());
             if (knows != Knowledge.MESH) {
@@ -115,18 +115,6 @@ final class KnowledgeNotes {
 
     private static int extent(Discovery search) {
         return search.measures() ? 1 + (search.kept() > 0 ? 1 : 0) + (search.links() ? 1 : 0) : 0;
-    }
-
-    private static Knowledge knowledge(Reads reads) {
-        if (reads.has(Input.LINKS)) {
-            return Knowledge.LINK_STATE;
-        }
-        if (reads.hasAny(Input.COSTS, Input.VIEW) || reads.count(Input.NEAREST) > 0) {
-            return reads.scoresDeliveries() ? Knowledge.DELIVERIES_AND_OWN_COSTS : Knowledge.OWN_COSTS;
-        }
-        return reads.has(Input.SAMPLE)
-                ? Knowledge.SAMPLED_COSTS
-                : reads.scoresDeliveries() ? Knowledge.DELIVERIES : Knowledge.MEMBERS;
     }
 
     private static String search(Discovery search) {
