@@ -60,6 +60,11 @@ public record PeerRecipe(
         return new PeerRecipe(degree, policy, policyParameters, metric, more, own);
     }
 
+    /** Returns whether the peer knows only a sample of the other members' links ({@code view: partial}). */
+    public boolean hasPartialView() {
+        return "partial".equals(protocol.get("view"));
+    }
+
     /**
      * Builds the configuration. A peer with this configuration treats all other peers as equally important
      * destinations when it chooses its links.
