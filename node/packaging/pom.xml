@@ -37,6 +37,10 @@
       <type>pom</type>
       <version>${project.version}</version>
     </dependency>
+    <dependency><!-- javadoc must find the annotations of the sources -->
+      <groupId>org.immutables</groupId>
+      <artifactId>value-annotations</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -61,6 +65,34 @@
                 <zip destfile="${folder}/lib/egoist-node.jar" compress="false" modificationtime="2026-01-01T00:00:00">
                   <zipfileset src="${root}/node/target/egoist-node.jar" filemode="644" dirmode="755"/>
                 </zip>
+              </target>
+            </configuration>
+          </execution>
+          <execution><!-- one Javadoc for the supported types of all modules -->
+            <id>javadoc</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <loadfile property="sources" srcFile="${root}/protocol/docs/supported-types.txt">
+                  <filterchain>
+                    <tokenfilter delimOutput=",">
+                      <containsregex pattern="^egoist\."/>
+                      <replacestring from="." to="/"/>
+                      <replaceregex pattern=".+" replace="*/src/main/java/\0.java"/>
+                    </tokenfilter>
+                  </filterchain>
+                </loadfile>
+                <javadoc destdir="${folder}/javadoc" windowtitle="Egoist ${project.version}" encoding="UTF-8" locale="en" useexternalfile="true"
+                         failonerror="true" additionalparam="-quiet -notimestamp -Xdoclint:none">
+                  <fileset dir="${root}" includes="${sources}"/>
+                  <classpath>
+                    <fileset dir="${folder}/lib" includes="egoist-sim.jar,egoist-node.jar"/>
+                    <path refid="maven.compile.classpath"/>
+                  </classpath>
+                </javadoc>
               </target>
             </configuration>
           </execution>

@@ -79,6 +79,18 @@ class ArchiveIT {
     }
 
     @Test
+    void theJavadocHasEverySupportedTypeAndTheGuideLinksToIt() throws IOException {
+        for (String type : Files.readAllLines(home.resolve("protocol/docs/supported-types.txt"))) {
+            Path page = home.resolve("javadoc/" + type.replace('.', '/') + ".html");
+            assertTrue(!type.startsWith("egoist.") || Files.isRegularFile(page), type);
+        }
+        assertTrue(Files.isRegularFile(home.resolve("javadoc/index.html")));
+        assertTrue(new Manual(home)
+                .targets(Path.of("sim/docs/write-a-policy.md"))
+                .contains(Path.of("javadoc/egoist/protocol/policy/WiringPolicy.html")));
+    }
+
+    @Test
     void theTableOfContentsIsAtTheTop() throws IOException {
         Manual manual = new Manual(home);
         assertEquals(manual.targets(Manual.CONTENTS), manual.targets(Manual.ARCHIVE_CONTENTS));
