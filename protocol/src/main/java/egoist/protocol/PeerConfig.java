@@ -47,7 +47,7 @@ public record PeerConfig(
     /**
      * Settings for a peer's knowledge of the members.
      *
-     * @param partial whether it knows only a sample of them. Only the simulator runs such peers
+     * @param partial whether it knows only a sample of them
      * @param size number of members in that sample
      * @param shuffleMicros interval between the exchanges that keep the sample random; 0 for no {@linkplain #hasUpkeep upkeep}
      */

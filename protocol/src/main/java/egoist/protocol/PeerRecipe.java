@@ -77,27 +77,27 @@ public record PeerRecipe(
         RemovedMethods.check(wiring);
         boolean countTwo = wiring.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
         Parameters keys = new Parameters(PeerConfig.parameters(), protocol);
-        if (keys.choice("view").equals("partial")) {
-            throw new RefusalException("'view' must be full: real nodes keep full views, and partial views"
-                    + " exist only in the scenarios of 'egoist sim'");
-        }
+        boolean partial = keys.choice("view").equals("partial");
         if (keys.choice("upkeep").equals("none")) {
             throw new RefusalException(
                     "'upkeep: none' is only for scenarios with partial views; a node opens and checks its links");
         }
-        if (Budgeted.kbpsOf(wiring) > 0) {
-            throw new RefusalException("'budget-kbps' must be 0: only peers with partial views keep a budget,"
-                    + " and they exist only in simulations with 'mode: protocol'");
+        if (!partial && Budgeted.kbpsOf(wiring) > 0) {
+            throw new RefusalException("'budget-kbps' must be 0: only peers with partial views keep a budget");
         }
         if (wiring.reads(degree).has(Input.GROUPS)) {
             throw new RefusalException(
                     "the policy reads 'groups', which exist only in simulations; 'keys' identify the members of a real overlay");
         }
-        return PeerConfig.from(
+        PeerConfig config = PeerConfig.from(
                 keys,
                 countTwo ? wiring.degree(degree, 0) : degree,
                 wiring,
                 Metrics.registry().get(metric).create(Map.of()),
                 Preference.UNIFORM);
+        if (partial) {
+            PartialViewNeeds.check(config, wiring);
+        }
+        return config;
     }
 }

@@ -2,7 +2,7 @@ package egoist.protocol.fullview;
 
 import egoist.protocol.Counters;
 import egoist.protocol.Environment;
-import egoist.protocol.OverlayPeer;
+import egoist.protocol.NodePeer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.Timer;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * only lower layers, and reports events to this class through {@link PeerNews}. The event handlers in this class define
  * how the protocol reacts.
  */
-public final class Peer extends PeerNews implements OverlayPeer {
+public final class Peer extends PeerNews implements NodePeer {
     private static final int INITIAL_IDS = 64;
     private static final int[] NO_PEERS = {};
 
@@ -109,7 +109,7 @@ public final class Peer extends PeerNews implements OverlayPeer {
             throw new IllegalArgumentException("peer id " + id);
         }
         if (config.viewing().partial()) {
-            throw new RefusalException("this peer keeps a full view; 'view: partial' needs the simulator");
+            throw new RefusalException("this peer keeps a full view; 'view: partial' needs another peer");
         }
         this.id = id;
         this.environment = environment;
@@ -292,6 +292,7 @@ public final class Peer extends PeerNews implements OverlayPeer {
      * Replaces the policy and the number of links that the peer opens. The new policy decides at once, and its links
      * open before the old ones close. The driver must drop the result of an earlier call of {@link Environment#solve}.
      */
+    @Override
     public void changePolicy(WiringPolicy policy, int degree) {
         rewirer.changePolicy(policy, degree);
     }
@@ -299,6 +300,7 @@ public final class Peer extends PeerNews implements OverlayPeer {
     /**
      * Returns the problem that {@link #changePolicy} would pose now, or null if there is no member to link to.
      */
+    @Override
     public @Nullable WiringProblem trial(WiringPolicy policy, int degree) {
         return rewirer.trial(policy, degree);
     }
@@ -466,6 +468,7 @@ public final class Peer extends PeerNews implements OverlayPeer {
         return rewirer.unhandledLetters();
     }
 
+    @Override
     public int id() {
         return id;
     }
@@ -493,11 +496,13 @@ public final class Peer extends PeerNews implements OverlayPeer {
      * Returns the peers that announcements are forwarded to, in sending order. The same array is returned until the
      * targets change. The caller must not modify it.
      */
+    @Override
     public int[] floodTargets() {
         return gone() ? NO_PEERS : links.floodTargets();
     }
 
     /** Returns the smoothed cost of a direct link to {@code to}, or -1 if it is unknown. */
+    @Override
     public int linkCost(int to) {
         return prober.cost(to);
     }
@@ -506,6 +511,7 @@ public final class Peer extends PeerNews implements OverlayPeer {
      * Returns whether the member is distant: it does not answer this peer's pings, but neighbours or links reach it. A
      * distant member is alive and a target of paths, but has no link cost and is no candidate for a link.
      */
+    @Override
     public boolean distant(int member) {
         return member >= 0 && membership.distant(member);
     }
@@ -519,6 +525,7 @@ public final class Peer extends PeerNews implements OverlayPeer {
      * Returns the newest known announcement of the given peer, which may be the announcement of its departure, or
      * null.
      */
+    @Override
     public @Nullable Announcement announcement(int origin) {
         return database.newest(origin);
     }
@@ -534,6 +541,7 @@ public final class Peer extends PeerNews implements OverlayPeer {
     /**
      * Returns the {@link #countedLinks()} between the given members.
      */
+    @Override
     public Overlay countedLinks(int[] members) {
         return view.countedLinks(members);
     }
@@ -551,6 +559,7 @@ public final class Peer extends PeerNews implements OverlayPeer {
      *
      * @param forwards whether a peer forwards messages; the others are left out
      */
+    @Override
     public NeighbourSet neighbourSet(IntPredicate forwards) {
         return gone() ? NeighbourSet.NONE : view.neighbourSet(links, forwards);
     }
@@ -561,16 +570,19 @@ public final class Peer extends PeerNews implements OverlayPeer {
      *
      * @param ids the size of the topology, which must exceed every member's id
      */
+    @Override
     public Topology topology(int ids, IntPredicate forwards) {
         return view.topology(ids, forwards);
     }
 
     /** Returns a digest of the link-state database, which changes with every announcement that the peer accepts. */
+    @Override
     public long linkStateDigest() {
         return database.digest();
     }
 
     /** Returns one more than the greatest id that may be in use, for observers that iterate over ids. */
+    @Override
     public int ids() {
         return Math.max(database.ids(), membership.ids());
     }
@@ -589,6 +601,7 @@ public final class Peer extends PeerNews implements OverlayPeer {
     }
 
     /** Returns a snapshot of the peer's state. */
+    @Override
     public PeerStatus status() {
         return status(view.members());
     }
@@ -597,6 +610,7 @@ public final class Peer extends PeerNews implements OverlayPeer {
      * Returns a snapshot whose members include the silent ones to which links still lead. The policy plans without those
      * until they prove to be alive, but nothing else may act on their failure yet.
      */
+    @Override
     public PeerStatus statusWithDisputed() {
         return status(distantWatch.membersWithDisputed());
     }

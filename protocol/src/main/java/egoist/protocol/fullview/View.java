@@ -23,7 +23,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -263,19 +262,13 @@ final class View {
 
     /** Returns the neighbours that forward messages, first those to which a link carries this peer's traffic. */
     NeighbourSet neighbourSet(Links links, IntPredicate forwards) {
-        Wiring carrying = links.carrying();
-        int[] carried = Arrays.stream(carrying.toArray()).filter(forwards).toArray();
-        IntStream others = Arrays.stream(links.incomingIds()).filter(id -> !carrying.contains(id) && forwards.test(id));
-        int[] ids = IntStream.concat(Arrays.stream(carried), others).toArray();
-        return new NeighbourSet(
-                context.config().ring().place(self),
-                ids,
-                Arrays.stream(ids).mapToLong(context.config().ring()::place).toArray(),
-                Arrays.stream(ids)
-                        .map(id ->
-                                Topology.additiveCost(context.config().metric().algebra(), prober.cost(id)))
-                        .toArray(),
-                carried.length);
+        return NeighbourSet.of(
+                self,
+                links.carrying(),
+                links.incomingIds(),
+                forwards,
+                context.config().ring()::place,
+                id -> Topology.additiveCost(context.config().metric().algebra(), prober.cost(id)));
     }
 
     /** Returns the links as they were announced. This peer's own checks would make its trees differ from the others'. */

@@ -107,7 +107,7 @@ public sealed interface Message
         PATH_PROBE,
         /** Reports the arrival of a path probe to the peer that started the probe. */
         PATH_ECHO,
-        /** Exchanges entries of partial views. Like the next three kinds, it is unknown to nodes. */
+        /** Exchanges entries of partial views. */
         SHUFFLE,
         /** Measures a candidate for a link of a peer with a partial view, and asks about it. */
         SURVEY,

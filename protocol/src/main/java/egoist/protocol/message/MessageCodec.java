@@ -52,8 +52,7 @@ public final class MessageCodec {
      */
     public byte[] encode(Message message) {
         if (message instanceof ViewMessage) {
-            throw new IllegalArgumentException(
-                    message.kind() + " exists only among simulated peers with partial views");
+            throw new IllegalArgumentException(message.kind() + " of a partial view has its own encoding");
         }
         byte[] bytes = encoder.encode(message).toByteArray();
         if (bytes.length > Limits.FRAME) {

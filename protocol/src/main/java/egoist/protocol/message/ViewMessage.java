@@ -1,5 +1,9 @@
 package egoist.protocol.message;
 
+import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,13 +11,18 @@ import org.jspecify.annotations.Nullable;
  * messages, peers exchange entries of their samples, query possible neighbours, and report their distances to a few
  * reference peers, called <em>landmarks</em>.
  *
- * <p>Only simulations use these messages. Real nodes can neither send nor accept them, and a peer that knows all
- * members ignores them.
- *
- * <p>Each message states how many bytes it would take on a network ({@link #wireBytes}). Some simulations run on real
- * sockets, and the module {@code egoist-live} then encodes each message in at most that many bytes.
+ * <p>A peer that knows all links ignores these messages. Each states how many bytes it would take on a network
+ * ({@link #wireBytes}), and {@link ViewCodec} encodes it in at most that many.
  */
-public sealed interface ViewMessage extends Message {
+public sealed interface ViewMessage extends Message
+        permits ListMessage,
+                ViewMessage.Shuffle,
+                ViewMessage.Survey,
+                ViewMessage.SurveyReply,
+                ViewMessage.BriefSurvey,
+                ViewMessage.BriefReply,
+                ViewMessage.Distances,
+                ViewMessage.BriefDistances {
     /** The size of a peer in a message: its id, an IPv4 address and port, an age or a cost, and framing. */
     int PEER_BYTES = 28;
 
@@ -30,6 +39,72 @@ public sealed interface ViewMessage extends Message {
         return 0;
     }
 
+    /** Returns whether a node sends this message as a datagram, because it may go to a stranger. */
+    default boolean isDatagram() {
+        return kind() == Kind.SHUFFLE || kind() == Kind.SURVEY || kind() == Kind.SURVEY_REPLY;
+    }
+
+    /** Returns this message without the peers that fail a test. */
+    default ViewMessage naming(IntPredicate kept) {
+        if (this instanceof Shuffle m) {
+            long[] entries = Arrays.stream(m.entries)
+                    .filter(entry -> kept.test(Shuffle.peer(entry)))
+                    .toArray();
+            return new Shuffle(m.wanted, m.listed, entries, m.roots);
+        } else if (this instanceof Survey m) {
+            return new Survey(m.sentMicros, m.wanted, only(m.nearest, kept));
+        } else if (this instanceof SurveyReply m) {
+            int[] costs = IntStream.range(0, m.costs.length)
+                    .filter(i -> kept.test(m.partners[i]))
+                    .map(i -> m.costs[i])
+                    .toArray();
+            return new SurveyReply(
+                    m.sentMicros,
+                    m.wanted,
+                    m.links,
+                    m.room,
+                    m.descends,
+                    only(m.partners, kept),
+                    costs,
+                    only(m.nearest, kept),
+                    m.generation,
+                    m.vector);
+        } else if (this instanceof BriefReply m) {
+            return new BriefReply(
+                    m.sentMicros, m.wanted, m.links, m.room, m.descends, only(m.partners, kept), m.vector);
+        }
+        return this;
+    }
+
+    private static int[] only(int[] peers, IntPredicate kept) {
+        return Arrays.stream(peers).filter(kept).toArray();
+    }
+
+    /** Returns a survey or its reply with another time of sending, and any other message as it is. */
+    default ViewMessage retimed(LongUnaryOperator time) {
+        if (this instanceof Survey m) {
+            return new Survey(time.applyAsLong(m.sentMicros), m.wanted, m.nearest);
+        } else if (this instanceof BriefSurvey m) {
+            return new BriefSurvey(time.applyAsLong(m.sentMicros), m.wanted, m.digest);
+        } else if (this instanceof SurveyReply m) {
+            return new SurveyReply(
+                    time.applyAsLong(m.sentMicros),
+                    m.wanted,
+                    m.links,
+                    m.room,
+                    m.descends,
+                    m.partners,
+                    m.costs,
+                    m.nearest,
+                    m.generation,
+                    m.vector);
+        } else if (this instanceof BriefReply m) {
+            return new BriefReply(
+                    time.applyAsLong(m.sentMicros), m.wanted, m.links, m.room, m.descends, m.partners, m.vector);
+        }
+        return this;
+    }
+
     @Override
     default void deliver(int from, MessageHandler handler) {}
 
@@ -42,6 +117,15 @@ public sealed interface ViewMessage extends Message {
      * @param roots the parts of the overlay that the sender belongs to; 0 while it is not sure
      */
     record Shuffle(int wanted, boolean listed, long[] entries, long roots) implements ViewMessage {
+        /** Returns an entry of age 0. */
+        public static long entry(int peer) {
+            return (long) peer << Byte.SIZE;
+        }
+
+        public static int peer(long entry) {
+            return (int) (entry >> Byte.SIZE);
+        }
+
         @Override
         public int wireBytes() {
             return WireSize.PROBE_DATAGRAM + 2 + Long.BYTES + PEER_BYTES * entries.length;

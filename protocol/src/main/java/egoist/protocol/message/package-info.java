@@ -14,7 +14,9 @@
  *   <li>Link state: {@code Announcement} (with {@code Leaving}), {@code DatabaseSummary}, {@code SyncRequest},
  *       {@code DatabaseSync}.
  *   <li>Messages between the policies of two peers: {@code Letter}.
- *   <li>Messages of peers that know only a sample of the other peers: {@code ViewMessage}.
+ *   <li>Messages of peers that know only a sample of the other peers: {@code ViewMessage} and
+ *       {@code ListMessage}. {@link ViewCodec} encodes them, with {@code ListCodec}, {@code PeerNames},
+ *       {@code WireReader} and {@code WireWriter}.
  *   <li>Dispatch by type: {@code MessageHandler}.
  *   <li>The wire format, which {@code egoist.proto} specifies: {@link MessageCodec}, built on {@code Encoder},
  *       {@code Decoder} and {@code WireSize}, with {@code IdMap}, {@code Signatures} and {@code Limits}.

@@ -158,7 +158,9 @@ final class DistanceVector {
         building = new long[landmarks];
         size = 0;
         long salt = SplitMix64.mix(current / LandmarkVectors.PERIOD);
-        long own = SplitMix64.mix(salt + self.id + 1) >>> (Long.SIZE - HASH_BITS) << DISTANCE_BITS;
+        long own = SplitMix64.mix(salt + self.config.ring().place(self.id) + 1)
+                >>> (Long.SIZE - HASH_BITS)
+                << DISTANCE_BITS;
         own = self.budget == null ? own : PackedVectors.rounded(own);
         // A peer without links has yet to learn the threshold. It would flood a hopeless entry.
         if (own <= threshold && table.size() > 0) {

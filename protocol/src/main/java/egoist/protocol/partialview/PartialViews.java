@@ -2,6 +2,7 @@ package egoist.protocol.partialview;
 
 import egoist.protocol.Environment;
 import egoist.protocol.OverlayPeer;
+import egoist.protocol.PartialViewNeeds;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.message.KeepAlive;
 import egoist.protocol.message.MessageCodec;
@@ -20,7 +21,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Creates the simulated peers that know only a sample of the overlay ({@code view: partial}). Some policies and
+ * Creates the peers that know only a sample of the overlay ({@code view: partial}). Some policies and
  * settings cannot work on such peers, for example a policy that needs a list of all members. This class also detects
  * those cases, and returns an explanation for the user.
  */
@@ -67,28 +68,7 @@ public final class PartialViews {
 
     /** Returns why a policy cannot run, as text that continues its name; empty if it can. */
     public static Optional<String> refusal(WiringPolicy policy) {
-        return !policy.reads(DeclaredPolicy.ANY_DEGREE).isDeclared()
-                ? Optional.of("needs link state or a list of all members, and a peer with a partial view has neither")
-                : Optional.empty();
-    }
-
-    /** Returns why the settings other than the policy cannot be used, as a sentence; empty if they can. */
-    static Optional<String> refusal(PeerConfig config) {
-        if (!config.metric().name().equals("delay")) {
-            return Optional.of("a peer with a partial view measures only delays, not the metric "
-                    + config.metric().name());
-        }
-        if (config.partnership().keepAliveMicros() == 0) {
-            return Optional.of(
-                    "'keep-alive' must not be 0s: a peer with a partial view detects failures only by keep-alives");
-        }
-        if (config.auditing().audit() != PeerConfig.Audit.NONE) {
-            return needsAnnouncements("audit");
-        }
-        if (config.keepsCoordinates()) {
-            return needsAnnouncements(config.coordinates().decides() ? "source" : "filter");
-        }
-        return Optional.empty();
+        return PartialViewNeeds.refusal(policy);
     }
 
     /** Returns the traffic of a peer's shuffles and keep-alives in kbit/s, below which no budget can be kept. */
@@ -98,9 +78,5 @@ public final class PartialViews {
                 + new Shuffle(0, true, new long[Shuffler.EXCHANGED], 0).wireBytes();
         double keepAlives = (double) links * MessageCodec.wireBytes(new KeepAlive(true, 1));
         return 8_000 * (shuffles / shuffleMicros + (keepAliveMicros == 0 ? 0 : keepAlives / keepAliveMicros));
-    }
-
-    private static Optional<String> needsAnnouncements(String key) {
-        return Optional.of("'" + key + "' needs announcements, which a peer with a partial view does not send");
     }
 }

@@ -38,7 +38,7 @@ final class Roots {
     private long changedMicros;
 
     Roots(PartialPeerContext self) {
-        this.own = self.listed ? hash(self.id) : NONE;
+        this.own = self.listed ? hash(self.config.ring().place(self.id)) : NONE;
         this.stepMicros = Math.max(1, self.config.partnership().keepAliveMicros() / STEPS_PER_PERIOD);
         this.upstream = own;
         this.downstream = own;
@@ -46,7 +46,7 @@ final class Roots {
     }
 
     /** Returns the leading 24 bits of a float, which keep the least hashes apart however many peers there are. */
-    static int hash(int peer) {
+    static int hash(long peer) {
         return Float.floatToIntBits((SplitMix64.mix(peer + 1L) >>> 1) + 1f) >>> (AGE_BITS - 1);
     }
 

@@ -76,11 +76,11 @@ class PartialPoliciesTest {
     }
 
     @Test
-    void realNodesKeepFullViews() {
+    void aNodeRefusesThePoliciesThatASimulationRefuses() {
         PeerRecipe recipe = PeerRecipe.bestResponse(4).with("view", "partial");
         String message = String.valueOf(
                 assertThrows(IllegalArgumentException.class, recipe::config).getMessage());
-        assertTrue(message.contains("real nodes keep full views"), message);
+        assertTrue(message.contains("needs link state"), message);
     }
 
     @Test

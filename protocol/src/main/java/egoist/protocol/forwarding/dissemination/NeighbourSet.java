@@ -1,7 +1,12 @@
 package egoist.protocol.forwarding.dissemination;
 
+import egoist.protocol.overlay.Wiring;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * An immutable list of a peer's current neighbours, with the cost and delay of each link. The simulator or node passes
@@ -39,6 +44,25 @@ public record NeighbourSet(long selfKey, int[] ids, long[] keys, int[] costs, in
     /** Returns neighbours whose keys are their ids, and whose links all carry traffic. */
     public static NeighbourSet of(int self, int[] ids, int[] costs) {
         return new NeighbourSet(self, ids, Arrays.stream(ids).asLongStream().toArray(), costs, ids.length);
+    }
+
+    /** Returns the neighbours of a peer that forward messages, first those whose links carry its traffic. */
+    public static NeighbourSet of(
+            int self,
+            Wiring carrying,
+            int[] inLinks,
+            IntPredicate forwards,
+            IntToLongFunction keys,
+            IntUnaryOperator costs) {
+        int[] carried = Arrays.stream(carrying.toArray()).filter(forwards).toArray();
+        IntStream others = Arrays.stream(inLinks).filter(id -> !carrying.contains(id) && forwards.test(id));
+        int[] ids = IntStream.concat(Arrays.stream(carried), others).toArray();
+        return new NeighbourSet(
+                keys.applyAsLong(self),
+                ids,
+                Arrays.stream(ids).mapToLong(keys).toArray(),
+                Arrays.stream(ids).map(costs).toArray(),
+                carried.length);
     }
 
     public boolean contains(int id) {

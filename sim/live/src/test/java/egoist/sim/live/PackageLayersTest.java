@@ -55,6 +55,7 @@ class PackageLayersTest {
         protocol.policy.WiringPolicies
         protocol
         protocol.fullview protocol.partialview
+        protocol.members
 
         common: protocol
         io

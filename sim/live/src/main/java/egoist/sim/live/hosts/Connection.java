@@ -1,10 +1,10 @@
 package egoist.sim.live.hosts;
 
+import egoist.protocol.message.WireReader;
+import egoist.protocol.message.WireWriter;
 import egoist.protocol.parameter.RefusalException;
 import egoist.sim.live.timing.SimulationClock;
 import egoist.sim.live.wire.RunKey;
-import egoist.sim.live.wire.WireReader;
-import egoist.sim.live.wire.WireWriter;
 import egoist.sim.realtime.LostHostException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;

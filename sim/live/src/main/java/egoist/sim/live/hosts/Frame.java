@@ -1,6 +1,6 @@
 package egoist.sim.live.hosts;
 
-import egoist.sim.live.wire.WireReader;
+import egoist.protocol.message.WireReader;
 
 /**
  * A control message in an experiment that runs real peers on several machines. One machine coordinates the experiment,

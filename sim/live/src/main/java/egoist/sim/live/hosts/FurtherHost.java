@@ -1,9 +1,9 @@
 package egoist.sim.live.hosts;
 
+import egoist.protocol.message.WireReader;
 import egoist.sim.live.socket.HostReport;
 import egoist.sim.live.socket.HostSimulation;
 import egoist.sim.live.wire.RunKey;
-import egoist.sim.live.wire.WireReader;
 import egoist.sim.network.HostDelays;
 import egoist.sim.realtime.Hosts;
 import egoist.sim.realtime.LiveSimulation;

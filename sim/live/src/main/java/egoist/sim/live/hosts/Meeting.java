@@ -2,9 +2,9 @@ package egoist.sim.live.hosts;
 
 import egoist.cli.UserError;
 import egoist.protocol.Bootstrap;
+import egoist.protocol.message.WireReader;
 import egoist.sim.live.timing.SimulationClock;
 import egoist.sim.live.wire.RunKey;
-import egoist.sim.live.wire.WireReader;
 import egoist.sim.realtime.HostInput;
 import egoist.sim.realtime.Hosts;
 import egoist.sim.realtime.LostHostException;

@@ -2,13 +2,13 @@ package egoist.sim.live.hosts;
 
 import egoist.cli.UserError;
 import egoist.protocol.Bootstrap;
+import egoist.protocol.message.WireReader;
+import egoist.protocol.message.WireWriter;
 import egoist.sim.live.socket.PeerSocket;
 import egoist.sim.live.timing.SimulationClock;
 import egoist.sim.live.wire.Datagram;
 import egoist.sim.live.wire.Rejection;
 import egoist.sim.live.wire.RunKey;
-import egoist.sim.live.wire.WireReader;
-import egoist.sim.live.wire.WireWriter;
 import egoist.sim.realtime.LostHostException;
 import java.io.IOException;
 import java.util.Arrays;

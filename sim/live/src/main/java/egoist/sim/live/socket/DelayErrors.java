@@ -1,7 +1,7 @@
 package egoist.sim.live.socket;
 
-import egoist.sim.live.wire.WireReader;
-import egoist.sim.live.wire.WireWriter;
+import egoist.protocol.message.WireReader;
+import egoist.protocol.message.WireWriter;
 import egoist.sim.measure.Measured;
 import egoist.sim.realtime.DistortionCause;
 import java.util.List;

@@ -1,7 +1,7 @@
 package egoist.sim.live.socket;
 
-import egoist.sim.live.wire.WireReader;
-import egoist.sim.live.wire.WireWriter;
+import egoist.protocol.message.WireReader;
+import egoist.protocol.message.WireWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

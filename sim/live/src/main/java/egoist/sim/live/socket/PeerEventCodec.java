@@ -1,5 +1,7 @@
 package egoist.sim.live.socket;
 
+import egoist.protocol.message.WireReader;
+import egoist.protocol.message.WireWriter;
 import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.Wiring;
 import egoist.sim.live.socket.PeerEvent.CarryingLinks;
@@ -17,8 +19,6 @@ import egoist.sim.live.socket.PeerEvent.Published;
 import egoist.sim.live.socket.PeerEvent.Recorded;
 import egoist.sim.live.socket.PeerEvent.SourceDown;
 import egoist.sim.live.socket.PeerEvent.Throttled;
-import egoist.sim.live.wire.WireReader;
-import egoist.sim.live.wire.WireWriter;
 import egoist.sim.messages.DeliveryLog;
 import java.util.List;
 import java.util.function.BiConsumer;

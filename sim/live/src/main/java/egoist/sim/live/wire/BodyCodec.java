@@ -6,7 +6,10 @@ import egoist.protocol.message.MalformedMessageException;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.MessageCodec;
 import egoist.protocol.message.Signatures;
+import egoist.protocol.message.ViewCodec;
 import egoist.protocol.message.ViewMessage;
+import egoist.protocol.message.WireReader;
+import egoist.protocol.message.WireWriter;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.Set;
@@ -64,7 +67,7 @@ public final class BodyCodec {
     public byte[] encode(Message message) {
         WireWriter out = new WireWriter();
         if (message instanceof ViewMessage partial) {
-            ViewCodec.write(partial, out.number(Tag.VIEW.ordinal()));
+            views.write(partial, out.number(Tag.VIEW.ordinal()));
         } else {
             out.number(Tag.SHARED.ordinal()).bytes(shared.encode(message));
         }

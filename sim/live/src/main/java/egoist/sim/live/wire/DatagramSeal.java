@@ -1,6 +1,8 @@
 package egoist.sim.live.wire;
 
 import egoist.protocol.Bootstrap;
+import egoist.protocol.message.WireReader;
+import egoist.protocol.message.WireWriter;
 import egoist.protocol.parameter.RefusalException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

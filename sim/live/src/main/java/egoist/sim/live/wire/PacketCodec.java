@@ -5,6 +5,8 @@ import egoist.protocol.forwarding.dissemination.BatchTopics;
 import egoist.protocol.forwarding.dissemination.Interest;
 import egoist.protocol.forwarding.dissemination.Notice;
 import egoist.protocol.forwarding.dissemination.Packet;
+import egoist.protocol.message.WireReader;
+import egoist.protocol.message.WireWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

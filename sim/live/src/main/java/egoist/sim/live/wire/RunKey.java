@@ -1,5 +1,6 @@
 package egoist.sim.live.wire;
 
+import egoist.protocol.message.WireWriter;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import javax.crypto.Mac;

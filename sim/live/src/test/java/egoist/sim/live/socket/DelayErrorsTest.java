@@ -5,9 +5,9 @@ import static egoist.sim.realtime.DistortionCause.PROCESSOR;
 import static egoist.sim.realtime.DistortionCause.ROUNDING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import egoist.protocol.message.WireReader;
+import egoist.protocol.message.WireWriter;
 import egoist.sim.live.timing.DistortionMeter;
-import egoist.sim.live.wire.WireReader;
-import egoist.sim.live.wire.WireWriter;
 import egoist.sim.measure.Measured;
 import egoist.sim.realtime.Distortion;
 import egoist.sim.realtime.DistortionCause;

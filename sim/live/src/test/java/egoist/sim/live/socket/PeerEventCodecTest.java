@@ -2,10 +2,10 @@ package egoist.sim.live.socket;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import egoist.protocol.message.WireReader;
+import egoist.protocol.message.WireWriter;
 import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.Wiring;
-import egoist.sim.live.wire.WireReader;
-import egoist.sim.live.wire.WireWriter;
 import egoist.sim.messages.DeliveryLog;
 import java.util.List;
 import java.util.Set;

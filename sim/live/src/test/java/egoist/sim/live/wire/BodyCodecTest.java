@@ -29,6 +29,8 @@ import egoist.protocol.message.ViewMessage.PackedVector;
 import egoist.protocol.message.ViewMessage.Shuffle;
 import egoist.protocol.message.ViewMessage.Survey;
 import egoist.protocol.message.ViewMessage.SurveyReply;
+import egoist.protocol.message.WireReader;
+import egoist.protocol.message.WireWriter;
 import egoist.protocol.metric.PathAlgebra;
 import java.io.IOException;
 import java.util.ArrayList;

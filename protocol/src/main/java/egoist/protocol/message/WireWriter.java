@@ -1,11 +1,11 @@
-package egoist.sim.live.wire;
+package egoist.protocol.message;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Writes numbers, lists and strings into a growing byte array, for the messages between the peers and machines of a
- * live simulation. {@link WireReader} reads them back.
+ * Writes numbers, lists and strings into a growing byte array, for the messages of partial views, and those between
+ * the machines of a live simulation. {@link WireReader} reads them back.
  */
 public final class WireWriter {
     private byte[] bytes = new byte[128];
@@ -18,7 +18,7 @@ public final class WireWriter {
     }
 
     /** Writes the lowest {@code width} bytes of a number. */
-    WireWriter fixed(long value, int width) {
+    public WireWriter fixed(long value, int width) {
         reserve(width);
         for (int i = 0; i < width; i++) {
             bytes[size++] = (byte) (value >>> (Byte.SIZE * i));

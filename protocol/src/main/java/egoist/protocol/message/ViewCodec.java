@@ -1,6 +1,5 @@
-package egoist.sim.live.wire;
+package egoist.protocol.message;
 
-import egoist.protocol.message.ViewMessage;
 import egoist.protocol.message.ViewMessage.BriefDistances;
 import egoist.protocol.message.ViewMessage.BriefReply;
 import egoist.protocol.message.ViewMessage.BriefSurvey;
@@ -10,18 +9,16 @@ import egoist.protocol.message.ViewMessage.Shuffle;
 import egoist.protocol.message.ViewMessage.Survey;
 import egoist.protocol.message.ViewMessage.SurveyReply;
 import egoist.protocol.metric.PathAlgebra;
+import java.util.Arrays;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes the control messages ({@link ViewMessage}) of peers that know only a sample of the other peers,
- * for experiments on real sockets. The messages carry lists of peers, link costs and distances. An encoded message is
- * never longer than the size that the simulator assumes for it when it counts traffic.
+ * Encodes and decodes the control messages ({@link ViewMessage}) of peers that know only a sample of the other peers.
+ * Real nodes and the experiments of mode {@code live} share this encoding, and differ only in how they name a peer. An
+ * encoded message is never longer than the size that the simulator assumes for it when it counts traffic.
  */
-final class ViewCodec {
-    /** An entry of a view is an id above an age. */
-    private static final int AGE_BITS = 8;
-
+public final class ViewCodec {
     /** An entry of a vector is a landmark's hash above a distance. */
     private static final int DISTANCE_BITS = 27;
 
@@ -38,26 +35,56 @@ final class ViewCodec {
         BRIEF_SURVEY,
         BRIEF_REPLY,
         DISTANCES,
-        BRIEF_DISTANCES
+        BRIEF_DISTANCES,
+        LIST
     }
 
-    private final int peers;
+    private final PeerNames names;
 
-    ViewCodec(int peers) {
-        this.peers = peers;
+    /** Creates the codec of an experiment, which names its peers by their ids from 0 to {@code peers - 1}. */
+    public ViewCodec(int peers) {
+        this.names = new PeerNames.Numbers(peers);
     }
 
-    static void write(ViewMessage message, WireWriter out) {
-        if (message instanceof Shuffle shuffle) {
+    /**
+     * Creates the codec of a real node, which names peers by their global ids. A decoded message leaves out the peers
+     * whose local id is -1.
+     */
+    public ViewCodec(IdMap ids) {
+        this.names = new PeerNames.Global(ids);
+    }
+
+    public byte[] encode(ViewMessage message) {
+        WireWriter out = new WireWriter();
+        write(message, out);
+        return out.toArray();
+    }
+
+    /** @throws IllegalArgumentException if the bytes are not exactly one valid message */
+    public ViewMessage decode(byte[] bytes) {
+        WireReader in = new WireReader(bytes);
+        return in.whole(read(in));
+    }
+
+    public void write(ViewMessage message, WireWriter out) {
+        if (message instanceof ListMessage list) {
+            ListCodec.write(list, out.number(Tag.LIST.ordinal()));
+        } else if (message instanceof Shuffle shuffle) {
             out.number(Tag.SHUFFLE.ordinal()).number(shuffle.wanted()).flag(shuffle.listed());
-            out.numbers(shuffle.entries()).fixed(shuffle.roots(), Long.BYTES);
+            out.number(shuffle.entries().length);
+            for (long entry : shuffle.entries()) {
+                names.write(Shuffle.peer(entry), out);
+                out.fixed(entry, 1);
+            }
+            out.fixed(shuffle.roots(), Long.BYTES);
         } else if (message instanceof Survey survey) {
             out.number(Tag.SURVEY.ordinal()).number(survey.sentMicros());
-            out.number(survey.wanted()).integers(survey.nearest());
+            write(survey.nearest(), out.number(survey.wanted()));
         } else if (message instanceof SurveyReply reply) {
             out.number(Tag.SURVEY_REPLY.ordinal()).number(reply.sentMicros()).number(reply.wanted());
             out.number(reply.links()).flag(reply.room()).flag(reply.descends());
-            out.integers(reply.partners()).integers(reply.costs()).integers(reply.nearest());
+            write(reply.partners(), out);
+            write(reply.nearest(), out.integers(reply.costs()));
             out.number(reply.generation());
             write(reply.vector(), entry -> entry, Long.BYTES, out);
         } else if (message instanceof BriefSurvey survey) {
@@ -66,7 +93,7 @@ final class ViewCodec {
         } else if (message instanceof BriefReply reply) {
             out.number(Tag.BRIEF_REPLY.ordinal()).number(reply.sentMicros()).number(reply.wanted());
             out.number(reply.links()).flag(reply.room()).flag(reply.descends());
-            out.integers(reply.partners());
+            write(reply.partners(), out);
             write(reply.vector(), out);
         } else if (message instanceof Distances distances) {
             out.number(Tag.DISTANCES.ordinal()).number(distances.clockMicros());
@@ -76,6 +103,11 @@ final class ViewCodec {
             out.number(Tag.BRIEF_DISTANCES.ordinal()).number(distances.clockMicros());
             write(distances.entries(), ViewCodec::brief, 2 * Short.BYTES, out);
         }
+    }
+
+    private void write(int[] peers, WireWriter out) {
+        out.number(peers.length);
+        Arrays.stream(peers).forEach(peer -> names.write(peer, out));
     }
 
     private static void write(@Nullable PackedVector vector, WireWriter out) {
@@ -110,13 +142,19 @@ final class ViewCodec {
         return (bits - (shift << MANTISSA_BITS)) << shift;
     }
 
-    ViewMessage read(WireReader in) {
+    /** @throws IllegalArgumentException if the next bytes are no valid message */
+    public ViewMessage read(WireReader in) {
+        return readAll(in).naming(peer -> peer != PeerNames.UNKNOWN);
+    }
+
+    private ViewMessage readAll(WireReader in) {
         return switch (in.choice(Tag.values())) {
+            case LIST -> ListCodec.read(in);
             case SHUFFLE ->
                 new Shuffle(
                         in.count(),
                         in.flag(),
-                        in.numbers(() -> in.number(0, ((long) peers << AGE_BITS) - 1)),
+                        in.numbers(() -> Shuffle.entry(names.read(in)) | in.fixed(1)),
                         in.fixed(Long.BYTES));
             case SURVEY -> new Survey(in.micros(), in.integer(0, MAX_WANTED), ids(in));
             case SURVEY_REPLY -> readReply(in);
@@ -125,7 +163,7 @@ final class ViewCodec {
                 new BriefReply(
                         in.micros(),
                         in.integer(0, MAX_WANTED),
-                        in.integer(0, peers),
+                        in.integer(0, names.mostLinks()),
                         in.flag(),
                         in.flag(),
                         ids(in),
@@ -137,14 +175,16 @@ final class ViewCodec {
     }
 
     private int[] ids(WireReader in) {
-        return in.integers(0, peers - 1);
+        int[] peers = new int[in.length()];
+        Arrays.setAll(peers, i -> names.read(in));
+        return peers;
     }
 
     private SurveyReply readReply(WireReader in) {
         SurveyReply reply = new SurveyReply(
                 in.micros(),
                 in.integer(0, MAX_WANTED),
-                in.integer(0, peers),
+                in.integer(0, names.mostLinks()),
                 in.flag(),
                 in.flag(),
                 ids(in),
@@ -153,8 +193,8 @@ final class ViewCodec {
                 in.count(),
                 readVector(in));
         int both = Survey.PARTNERS | Survey.COSTS;
-        WireReader.require(
-                (reply.wanted() & both) != both || reply.costs().length == reply.partners().length, "list of costs");
+        boolean paired = reply.costs().length == reply.partners().length;
+        WireReader.require(paired || (reply.costs().length == 0 && (reply.wanted() & both) != both), "list of costs");
         return reply;
     }
 

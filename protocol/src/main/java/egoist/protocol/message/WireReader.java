@@ -1,4 +1,4 @@
-package egoist.sim.live.wire;
+package egoist.protocol.message;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -18,18 +18,18 @@ public final class WireReader {
         this(bytes, bytes.length);
     }
 
-    WireReader(byte[] bytes, int end) {
+    public WireReader(byte[] bytes, int end) {
         this.bytes = bytes;
         this.end = end;
     }
 
-    static void require(boolean valid, String field) {
+    public static void require(boolean valid, String field) {
         if (!valid) {
             throw new IllegalArgumentException("invalid " + field);
         }
     }
 
-    long fixed(int width) {
+    public long fixed(int width) {
         require(width <= end - next, "length");
         long value = 0;
         for (int i = 0; i < width; i++) {
@@ -51,7 +51,7 @@ public final class WireReader {
     }
 
     /** Reads a number from {@code min} to {@code max}, inclusive. */
-    long number(long min, long max) {
+    public long number(long min, long max) {
         long value = number();
         require(value >= min && value <= max, "number");
         return value;
@@ -91,7 +91,7 @@ public final class WireReader {
         return numbers(this::number);
     }
 
-    long[] numbers(LongSupplier element) {
+    public long[] numbers(LongSupplier element) {
         long[] values = new long[length()];
         Arrays.setAll(values, i -> element.getAsLong());
         return values;

@@ -1,0 +1,310 @@
+package egoist.protocol.members;
+
+import egoist.protocol.Bootstrap;
+import egoist.protocol.Environment;
+import egoist.protocol.PeerConfig;
+import egoist.protocol.Timer;
+import egoist.protocol.message.Announcement;
+import egoist.protocol.message.KeepAlive;
+import egoist.protocol.message.LinkAccept;
+import egoist.protocol.message.LinkClose;
+import egoist.protocol.message.LinkOpen;
+import egoist.protocol.message.Message;
+import egoist.protocol.message.Nack;
+import egoist.protocol.message.Ping;
+import egoist.protocol.message.Pong;
+import egoist.protocol.message.ViewMessage;
+import egoist.protocol.message.ViewMessage.Shuffle;
+import egoist.protocol.overlay.OverlayEvent;
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.partialview.PartialPeer;
+import egoist.protocol.partialview.PartialViews;
+import egoist.protocol.partialview.Workspace;
+import egoist.protocol.policy.ProblemBuilder;
+import egoist.protocol.policy.WiringProblem;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * Runs a {@link PartialPeer} on a node, and supplies what a simulation supplies: a roster, link costs without
+ * handshakes, and only members that can be dialled. The {@link MemberList} serves as the roster.
+ *
+ * <p>A {@code PartialPeer} has one policy for life. For another policy, a new one joins in its place and takes over the
+ * in-links. This class keeps the <em>old links</em> open until the new peer has opened its own.
+ */
+final class HostedPartialPeer {
+    /** A new link is pinged so often, and gets the least result as its cost. Its ends are still busy with handshakes. */
+    private static final int FIRST_PINGS = 4;
+
+    /** The height that a peer without distances states in its request for a link. */
+    private static final long NO_HEIGHT = 1L << 62;
+
+    private final MemberContext self;
+    private final MemberList list;
+    private final Workspace workspace = new Workspace();
+    private final Set<Timer> pendingTimers = EnumSet.noneOf(Timer.class);
+
+    /** The number of pings that each new neighbour has yet to get. */
+    private final Map<Integer, Integer> measuring = new LinkedHashMap<>();
+
+    private final SortedSet<Integer> oldLinks = new TreeSet<>();
+    private long oldLinksUntilMicros;
+    private PeerConfig config;
+    private LinkDialler dialler;
+    private PartialPeer peer;
+
+    /** The number of entries that the peer has requested from its roster, and not yet got. */
+    private int owed;
+
+    /** Whether the peer's timer for link requests has fired while the dialler was still waiting. */
+    private boolean expiryDue;
+
+    HostedPartialPeer(MemberContext self, MemberList list) {
+        this.self = self;
+        this.list = list;
+        this.config = self.config;
+        this.dialler = new LinkDialler(self, config.degree());
+        this.peer = newPeer(config, new Outputs());
+    }
+
+    private PartialPeer newPeer(PeerConfig settings, Environment outputs) {
+        return (PartialPeer) PartialViews.newPeer(self.id, settings, outputs, self.random, workspace);
+    }
+
+    PartialPeer peer() {
+        return peer;
+    }
+
+    PeerConfig config() {
+        return config;
+    }
+
+    /** Returns the peers at the other end of any open link, ascending. */
+    int[] neighbours() {
+        return withOldLinks(peer.allNeighbours());
+    }
+
+    Wiring wiring() {
+        return oldLinks.isEmpty()
+                ? peer.wiring()
+                : Wiring.of(withOldLinks(peer.wiring().toArray()));
+    }
+
+    Wiring carrying() {
+        return oldLinks.isEmpty()
+                ? peer.carrying()
+                : Wiring.of(withOldLinks(peer.carrying().toArray()));
+    }
+
+    private int[] withOldLinks(int[] peers) {
+        return ProblemBuilder.union(
+                peers, oldLinks.stream().mapToInt(Integer::intValue).toArray());
+    }
+
+    /** Answers the peer's open request to its roster, once the list has any members for it. */
+    void answerAsRoster() {
+        if (owed > 0) {
+            introduce(list.draw(owed, this::takesLinks));
+        }
+    }
+
+    /** Returns whether a listed member is a candidate for a link. */
+    boolean takesLinks(int member) {
+        Announcement entry = list.entry(member);
+        return entry != null && list.isAlive(member) && !entry.draining() && self.dialable.test(member);
+    }
+
+    /** Enters members into the peer's view. */
+    void introduce(int... members) {
+        long[] entries = Arrays.stream(members)
+                .filter(member -> member >= 0 && member != self.id && self.dialable.test(member))
+                .limit(config.viewing().size())
+                .mapToLong(Shuffle::entry)
+                .toArray();
+        if (entries.length > 0) {
+            owed = 0;
+            peer.receive(Bootstrap.ID, new Shuffle(0, false, entries, 0));
+        }
+    }
+
+    void receive(int from, Message message) {
+        if (message instanceof ViewMessage view) {
+            peer.receive(from, withoutHidden(from, view));
+        } else if (message instanceof Pong pong) {
+            onPong(from, pong);
+        } else if (message instanceof LinkAccept) {
+            int pinged = peer.linkCost(from);
+            dialler.answered(from);
+            peer.receive(from, message);
+            peer.correctLinkCost(from, pinged);
+        } else if (message instanceof Nack || (message instanceof LinkClose close && !close.sendersLink())) {
+            dialler.answered(from);
+            oldLinks.remove(from);
+            peer.receive(from, message);
+        } else if (!(message instanceof KeepAlive alive && !alive.linked() && oldLinks.contains(from))) {
+            peer.receive(from, message);
+        }
+    }
+
+    /** Keeps the members that cannot be dialled out of the view and the searches. They open their links themselves. */
+    private ViewMessage withoutHidden(int from, ViewMessage message) {
+        if (message instanceof Shuffle shuffle && !self.dialable.test(from)) {
+            return unlisted(shuffle).naming(self.dialable);
+        }
+        return message.naming(member -> member == self.id || self.dialable.test(member));
+    }
+
+    private static Shuffle unlisted(Shuffle shuffle) {
+        return new Shuffle(shuffle.wanted(), false, shuffle.entries(), shuffle.roots());
+    }
+
+    private void onPong(int from, Pong pong) {
+        int before = peer.linkCost(from);
+        int sample = self.costSince(pong.sentMicros());
+        peer.receive(from, pong);
+        if (before < 0 || pong.anew()) {
+            peer.correctLinkCost(from, sample);
+        } else if (measuring.containsKey(from)) {
+            peer.correctLinkCost(from, Math.min(before, sample));
+        }
+        dialler.onPong(from);
+    }
+
+    /** Starts to measure the link to a new neighbour. */
+    void linked(int neighbour) {
+        measuring.put(neighbour, FIRST_PINGS);
+    }
+
+    void expire(Timer timer) {
+        pendingTimers.remove(timer);
+        if (timer == Timer.EXPIRE && !dialler.isIdle()) {
+            expiryDue = true;
+        } else {
+            peer.expire(timer);
+        }
+    }
+
+    void tick() {
+        dialler.tick().forEach(member -> peer.receive(member, new LinkClose(false)));
+        if (expiryDue && dialler.isIdle()) {
+            expiryDue = false;
+            peer.expire(Timer.EXPIRE);
+        }
+        measuring.replaceAll((member, left) -> self.isNeighbour(member) ? left - 1 : -1);
+        measuring.values().removeIf(left -> left < 0);
+        measuring.keySet().forEach(self::ping);
+        if (self.now() >= oldLinksUntilMicros
+                || (dialler.isIdle() && peer.wiring().size() > 0)) {
+            closeOldLinks();
+        }
+    }
+
+    private void closeOldLinks() {
+        for (int member : oldLinks) {
+            if (!peer.chosen().contains(member)) {
+                self.driver.linkChanged(OverlayEvent.Kind.CLOSE, member, OverlayEvent.Cause.CHOICE);
+                self.send(member, new LinkClose(true));
+            }
+        }
+        oldLinks.clear();
+    }
+
+    /** Replaces the peer with a newcomer that has other settings, and no memory. */
+    void restart(PeerConfig next) {
+        LinkDialler nextDialler = new LinkDialler(self, next.degree());
+        PartialPeer successor = newPeer(next, new Outputs());
+        int[] inLinks = peer.inLinks();
+        IntStream.of(peer.wiring().toArray()).forEach(oldLinks::add);
+        // The far ends get no keep-alives on these links, and would drop them after the next period but one.
+        oldLinksUntilMicros = self.now() + config.partnership().keepAliveMicros();
+        config = next;
+        dialler = nextDialler;
+        peer = successor;
+        peer.start();
+        answerAsRoster();
+        for (int member : inLinks) {
+            peer.receive(member, new LinkOpen(false, NO_HEIGHT));
+        }
+    }
+
+    void leave(boolean restarts) {
+        peer.leave(restarts);
+        closeOldLinks();
+    }
+
+    /** Receives the peer's outputs. */
+    private final class Outputs implements Environment {
+        @Override
+        public void send(int to, Message message) {
+            if (to == Bootstrap.ID) {
+                owed = message instanceof Shuffle request ? request.wanted() : 0;
+            } else if (message instanceof LinkOpen request) {
+                self.counters.rewirings += dialler.isIdle() ? 1 : 0;
+                self.counters.linksChanged++;
+                dialler.request(to, request);
+            } else if (message instanceof Shuffle shuffle && !self.dialable.test(self.id)) {
+                self.send(to, unlisted(shuffle));
+            } else if (message instanceof KeepAlive alive && oldLinks.contains(to)) {
+                self.send(to, new KeepAlive(true, alive.digest()));
+            } else if (!(message instanceof LinkClose close && close.sendersLink() && dialler.withdraw(to))) {
+                self.counters.pingsSent += message instanceof Ping ? 1 : 0;
+                self.send(to, message);
+            }
+        }
+
+        /** After a change of policy, the pending timers of the earlier peer serve its successor. */
+        @Override
+        public void wake(Timer timer, long delayMicros) {
+            if (pendingTimers.add(timer) || timer == Timer.POLICY) {
+                self.driver.wake(timer, delayMicros);
+            }
+        }
+
+        @Override
+        public void linkChanged(OverlayEvent.Kind kind, int other, OverlayEvent.Cause cause) {
+            self.counters.linksOpened += kind == OverlayEvent.Kind.OPEN ? 1 : 0;
+            self.counters.refusals += kind == OverlayEvent.Kind.REFUSE ? 1 : 0;
+            self.counters.linksLost += cause == OverlayEvent.Cause.TIMEOUT ? 1 : 0;
+            boolean wasOpen = kind == OverlayEvent.Kind.OPEN && oldLinks.remove(other);
+            if (!wasOpen) {
+                self.driver.linkChanged(kind, other, cause);
+            }
+        }
+
+        @Override
+        public long nowMicros() {
+            return self.now();
+        }
+
+        @Override
+        public void solve(WiringProblem problem) {
+            self.driver.solve(problem);
+        }
+
+        @Override
+        public void letterDropped() {
+            self.driver.letterDropped();
+        }
+
+        @Override
+        public void recorded(String name, double value) {
+            self.driver.recorded(name, value);
+        }
+
+        @Override
+        public void carryingChanged() {
+            self.driver.carryingChanged();
+        }
+
+        @Override
+        public double localLoad() {
+            return self.driver.localLoad();
+        }
+    }
+}
