@@ -50,13 +50,15 @@ public record PeerConfig(
      * @param partial whether it knows only a sample of them
      * @param size number of members in that sample
      * @param shuffleMicros interval between the exchanges that keep the sample random; 0 for no {@linkplain #hasUpkeep upkeep}
+     * @param speedUp the factor by which a scenario has shortened all periods, and so multiplied the traffic per second
      */
-    public record Viewing(boolean partial, int size, long shuffleMicros) {
+    public record Viewing(boolean partial, int size, long shuffleMicros, double speedUp) {
         private static Viewing of(Parameters protocol) {
             return new Viewing(
                     protocol.choice("view").equals("partial"),
                     protocol.integer("view-size"),
-                    protocol.choice("upkeep").equals("none") ? 0 : protocol.micros("shuffle"));
+                    protocol.choice("upkeep").equals("none") ? 0 : protocol.micros("shuffle"),
+                    1);
         }
 
         /** Returns false if a link is only an entry in its peer's table, and the peer sends little but its policy's letters. */
@@ -326,6 +328,14 @@ public record PeerConfig(
     /** Returns a copy with a different circular order of the peers, which policies use to build rings of links. */
     public PeerConfig withRing(RingOrder order) {
         return with(joining, order, bias);
+    }
+
+    /** Returns a copy that knows the factor by which its periods have been shortened. */
+    public PeerConfig withSpeedUp(double factor) {
+        return new PeerConfigBuilder()
+                .from(this)
+                .viewing(new Viewing(viewing.partial, viewing.size, viewing.shuffleMicros, factor))
+                .build();
     }
 
     /** Returns a copy with the operator's link preferences. */

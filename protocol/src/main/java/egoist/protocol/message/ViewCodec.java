@@ -1,6 +1,5 @@
 package egoist.protocol.message;
 
-import egoist.protocol.message.ViewMessage.BriefDistances;
 import egoist.protocol.message.ViewMessage.BriefReply;
 import egoist.protocol.message.ViewMessage.BriefSurvey;
 import egoist.protocol.message.ViewMessage.Distances;
@@ -25,7 +24,7 @@ public final class ViewCodec {
     private static final int MAX_DISTANCE = (1 << DISTANCE_BITS) - 1;
     private static final long MAX_HASH = (1L << 34) - 1;
     private static final int HASH_BYTES = 5;
-    private static final int MANTISSA_BITS = BriefDistances.PRECISION - 1;
+    private static final int MANTISSA_BITS = Distances.PRECISION - 1;
     private static final int MAX_WANTED = 255;
 
     private enum Tag {
@@ -35,7 +34,6 @@ public final class ViewCodec {
         BRIEF_SURVEY,
         BRIEF_REPLY,
         DISTANCES,
-        BRIEF_DISTANCES,
         LIST
     }
 
@@ -85,8 +83,6 @@ public final class ViewCodec {
             out.number(reply.links()).flag(reply.room()).flag(reply.descends());
             write(reply.partners(), out);
             write(reply.nearest(), out.integers(reply.costs()));
-            out.number(reply.generation());
-            write(reply.vector(), entry -> entry, Long.BYTES, out);
         } else if (message instanceof BriefSurvey survey) {
             out.number(Tag.BRIEF_SURVEY.ordinal()).number(survey.sentMicros());
             out.number(survey.wanted()).fixed(survey.digest(), Integer.BYTES);
@@ -95,12 +91,9 @@ public final class ViewCodec {
             out.number(reply.links()).flag(reply.room()).flag(reply.descends());
             write(reply.partners(), out);
             write(reply.vector(), out);
-        } else if (message instanceof Distances distances) {
-            out.number(Tag.DISTANCES.ordinal()).number(distances.clockMicros());
-            write(distances.entries(), entry -> entry, Long.BYTES, out);
         } else {
-            BriefDistances distances = (BriefDistances) message;
-            out.number(Tag.BRIEF_DISTANCES.ordinal()).number(distances.clockMicros());
+            Distances distances = (Distances) message;
+            out.number(Tag.DISTANCES.ordinal()).number(distances.clockMicros());
             write(distances.entries(), ViewCodec::brief, 2 * Short.BYTES, out);
         }
     }
@@ -132,7 +125,7 @@ public final class ViewCodec {
 
     /** Converts a number to 16 bits. As in IEEE 754, its leading bit adds 1 to the exponent, and so takes no room. */
     private static long toFloat(long number) {
-        long shift = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(number) - BriefDistances.PRECISION);
+        long shift = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(number) - Distances.PRECISION);
         return (shift << MANTISSA_BITS) + (number >>> shift);
     }
 
@@ -168,9 +161,7 @@ public final class ViewCodec {
                         in.flag(),
                         ids(in),
                         in.flag() ? readPacked(in) : null);
-            case DISTANCES -> new Distances(in.micros(), readVector(in));
-            case BRIEF_DISTANCES ->
-                new BriefDistances(in.micros(), in.numbers(() -> entry(readFloat(in), readFloat(in))));
+            case DISTANCES -> new Distances(in.micros(), in.numbers(() -> entry(readFloat(in), readFloat(in))));
         };
     }
 
@@ -189,9 +180,7 @@ public final class ViewCodec {
                 in.flag(),
                 ids(in),
                 in.integers(PathAlgebra.NO_LINK, PathAlgebra.MAX_LINK_COST),
-                ids(in),
-                in.count(),
-                readVector(in));
+                ids(in));
         int both = Survey.PARTNERS | Survey.COSTS;
         boolean paired = reply.costs().length == reply.partners().length;
         WireReader.require(paired || (reply.costs().length == 0 && (reply.wanted() & both) != both), "list of costs");
@@ -206,13 +195,6 @@ public final class ViewCodec {
                 in.integer(0, MAX_DISTANCE),
                 in.integer(0, MAX_DISTANCE),
                 in.bytes());
-    }
-
-    private static long[] readVector(WireReader in) {
-        return in.numbers(() -> {
-            long bits = in.fixed(Long.BYTES);
-            return entry(bits >>> DISTANCE_BITS, bits & MAX_DISTANCE);
-        });
     }
 
     private static long entry(long hash, long distance) {

@@ -21,8 +21,7 @@ public sealed interface ViewMessage extends Message
                 ViewMessage.SurveyReply,
                 ViewMessage.BriefSurvey,
                 ViewMessage.BriefReply,
-                ViewMessage.Distances,
-                ViewMessage.BriefDistances {
+                ViewMessage.Distances {
     /** The size of a peer in a message: its id, an IPv4 address and port, an age or a cost, and framing. */
     int PEER_BYTES = 28;
 
@@ -66,9 +65,7 @@ public sealed interface ViewMessage extends Message
                     m.descends,
                     only(m.partners, kept),
                     costs,
-                    only(m.nearest, kept),
-                    m.generation,
-                    m.vector);
+                    only(m.nearest, kept));
         } else if (this instanceof BriefReply m) {
             return new BriefReply(
                     m.sentMicros, m.wanted, m.links, m.room, m.descends, only(m.partners, kept), m.vector);
@@ -95,9 +92,7 @@ public sealed interface ViewMessage extends Message
                     m.descends,
                     m.partners,
                     m.costs,
-                    m.nearest,
-                    m.generation,
-                    m.vector);
+                    m.nearest);
         } else if (this instanceof BriefReply m) {
             return new BriefReply(
                     time.applyAsLong(m.sentMicros), m.wanted, m.links, m.room, m.descends, m.partners, m.vector);
@@ -153,8 +148,6 @@ public sealed interface ViewMessage extends Message
         public static final int PARTNERS = 1;
         /** Requests the costs of the links to those neighbours. */
         public static final int COSTS = 2;
-        /** Requests the receiver's distances to the landmarks. */
-        public static final int VECTOR = 4;
         /** Requests the nearest peers that the receiver has found. */
         public static final int NEAREST = 8;
 
@@ -182,8 +175,6 @@ public sealed interface ViewMessage extends Message
      * @param links the number of peers that the sender can send to
      * @param room whether the sender would accept a link
      * @param descends whether the sender has a link to a lower peer other than the receiver
-     * @param generation the generation of {@code vector}
-     * @param vector as in {@link Distances}
      */
     record SurveyReply(
             long sentMicros,
@@ -193,16 +184,14 @@ public sealed interface ViewMessage extends Message
             boolean descends,
             int[] partners,
             int[] costs,
-            int[] nearest,
-            int generation,
-            long[] vector)
+            int[] nearest)
             implements ViewMessage {
-        /** The flags, the number of links, the generation, and the lengths of the lists. */
-        private static final int FIXED_BYTES = 1 + 2 + 4 + 3 * 2;
+        /** The request, the flags, the number of links, and the tags and lengths of the lists. */
+        private static final int FIXED_BYTES = 1 + 1 + 2 + 3 * 3;
 
         @Override
         public int wireBytes() {
-            return WireSize.PROBE_DATAGRAM + FIXED_BYTES + PEER_BYTES * namedPeers() + Long.BYTES * vector.length;
+            return WireSize.PROBE_DATAGRAM + FIXED_BYTES + PEER_BYTES * namedPeers();
         }
 
         @Override
@@ -217,17 +206,20 @@ public sealed interface ViewMessage extends Message
     }
 
     /**
-     * The {@link Survey} of a peer with a budget, which gets a shorter reply.
+     * The {@link Survey} of a peer with a budget. It gets a shorter reply, which can carry the receiver's vector.
      *
-     * @param wanted {@link Survey#VECTOR} or 0, plus {@link #PARTNER} for each of the receiver's neighbours to name
+     * @param wanted {@link #VECTOR} or 0, plus {@link #PARTNER} for each of the receiver's neighbours to name
      * @param digest a digest of the landmarks that the sender knows; sent only with a request for the vector
      */
     record BriefSurvey(long sentMicros, int wanted, int digest) implements ViewMessage {
+        /** Requests the receiver's distances to the landmarks. */
+        public static final int VECTOR = 4;
+
         /** Requests one neighbour. Its multiples request up to seven. */
         public static final int PARTNER = 16;
 
         public boolean wantsVector() {
-            return (wanted & Survey.VECTOR) != 0;
+            return (wanted & VECTOR) != 0;
         }
 
         public int wantedPartners() {
@@ -303,36 +295,22 @@ public sealed interface ViewMessage extends Message
      * Reports to a neighbour the distances to landmarks that have fallen. It is a frame on their link.
      *
      * @param clockMicros the sender's clock for generations, which identifies the generation
-     * @param entries each has a landmark's hash in the upper bits and its distance in the lower; ascending
+     * @param entries each has a landmark's hash in the upper bits and its distance in the lower; ascending. Both travel
+     *     as floating-point numbers of two bytes
      */
     record Distances(long clockMicros, long[] entries) implements ViewMessage {
+        /**
+         * The number of significant bits in a hash or distance. The leading bit is not stored, which leaves five bits
+         * for the exponent.
+         */
+        public static final int PRECISION = 12;
+
         /** The tags and lengths of the message and its list, and the clock. */
         private static final int FIXED_BYTES = 4 + 3 + 9;
 
         @Override
         public int wireBytes() {
-            return WireSize.FRAME_HEADER + FIXED_BYTES + Long.BYTES * entries.length;
-        }
-
-        @Override
-        public Kind kind() {
-            return Kind.DISTANCES;
-        }
-    }
-
-    /**
-     * {@link Distances} whose hashes and distances are floating-point numbers of two bytes each.
-     */
-    record BriefDistances(long clockMicros, long[] entries) implements ViewMessage {
-        /**
-         * The number of significant bits in a two-byte hash or distance. The leading bit is not stored, which leaves
-         * five bits for the exponent.
-         */
-        public static final int PRECISION = 12;
-
-        @Override
-        public int wireBytes() {
-            return WireSize.FRAME_HEADER + Distances.FIXED_BYTES + 2 * Short.BYTES * entries.length;
+            return WireSize.FRAME_HEADER + FIXED_BYTES + 2 * Short.BYTES * entries.length;
         }
 
         @Override

@@ -3,9 +3,13 @@ package egoist.protocol.partialview;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.MessageCodec;
+import egoist.protocol.policy.LandmarkRule;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.runtime.Budgeted;
+import egoist.protocol.policy.runtime.PolicyDecorator;
 
 /**
- * Keeps a simulated peer's control traffic within the limit that the policy parameter {@code budget-kbps} sets. The
+ * Keeps a peer's control traffic within the limit that the policy parameter {@code budget-kbps} sets. The
  * peer earns credit at that rate, and spends credit on messages. Only a search for better links waits until there is
  * enough credit. All other messages are sent at once, even if the balance becomes negative.
  *
@@ -30,6 +34,15 @@ final class Budget {
     /** The traffic that builds the vectors, with the default settings. */
     private static final double VECTORS_KBPS = 0.1;
 
+    /** The default of a search by vectors, for each link that the peer opens. Such a link counts twice towards k. */
+    private static final double KBPS_PER_LINK = 1;
+
+    /** That default is at least this multiple of the upkeep, so that frequent keep-alives leave room for searches. */
+    private static final double LEAST_UPKEEPS = 1.5;
+
+    /** A rate that no search can use up. It is finite, because credit is the product of a rate and a time. */
+    private static final double UNLIMITED_KBPS = 1e9;
+
     private final NeighbourLinks table;
     private final double bytesPerMicro;
     private final int probes;
@@ -52,10 +65,25 @@ final class Budget {
         this.creditedMicros = now;
         int links = 2 * config.degree();
         long keepAlive = config.partnership().keepAliveMicros();
-        double spare = kbps
-                - VECTORS_KBPS
-                - PartialViews.upkeepKbps(links, config.viewing().shuffleMicros(), keepAlive);
+        double spare = kbps - VECTORS_KBPS - upkeepKbps(config);
         this.probes = (int) (spare / 8_000 * KEEP_ALIVES_PER_SEARCH * keepAlive / PROBE_BYTES) - links;
+    }
+
+    /** Returns the limit of a peer with a policy in kbit/s, or 0 if it needs no budget. */
+    static double kbps(WiringPolicy policy, PeerConfig config) {
+        double set = Budgeted.kbpsOf(policy);
+        if (set > 0 || !(PolicyDecorator.unwrap(policy) instanceof LandmarkRule)) {
+            return set;
+        }
+        double byDegree = KBPS_PER_LINK * config.degree() * config.viewing().speedUp();
+        return Budgeted.isSet(policy) ? UNLIMITED_KBPS : Math.max(byDegree, LEAST_UPKEEPS * upkeepKbps(config));
+    }
+
+    private static double upkeepKbps(PeerConfig config) {
+        return PartialViews.upkeepKbps(
+                2 * config.degree(),
+                config.viewing().shuffleMicros(),
+                config.partnership().keepAliveMicros());
     }
 
     /**

@@ -2,7 +2,6 @@ package egoist.protocol.partialview;
 
 import egoist.protocol.Timer;
 import egoist.protocol.message.Message;
-import egoist.protocol.message.ViewMessage.BriefDistances;
 import egoist.protocol.message.ViewMessage.Distances;
 import egoist.protocol.message.ViewMessage.PackedVector;
 import egoist.protocol.policy.bounded.LandmarkVectors;
@@ -29,16 +28,13 @@ import org.jspecify.annotations.Nullable;
  *   <li>A peer proposes itself as a landmark if its hash is at most 1.5 times the largest hash among the previous
  *       landmarks.
  *   <li>Every peer keeps the 64 smallest hashes that it hears of, with its distance to each. It sends its neighbours
- *       the changed entries, at most every 750 ms.
- *   <li>After 30 s, the peer freezes the vector and uses it for a minute.
+ *       the changed entries, at most every 750 ms, in four bytes each. It does not report that a distance has fallen
+ *       by less than 15 %, except for its distance to the landmark with the smallest hash.
+ *   <li>After 30 s, the peer freezes the vector and uses it for five minutes.
  * </ul>
  *
- * <p>A peer that has just joined derives its vector from its neighbours' vectors.
- *
- * <p>A peer whose control traffic is limited saves traffic in several ways. It uses half as many landmarks, takes part
- * only in every fifth generation, and encodes each entry in four bytes. It does not report that a distance has fallen
- * by less than 15 %, except for its distance to the landmark with the smallest hash. Between its generations, the peer
- * updates its vector from those of the peers that it probes as possible neighbours.
+ * <p>Between generations, a peer corrects its vector from those of the peers that it probes as possible neighbours. A
+ * peer that has just joined derives its vector in the same way.
  */
 final class DistanceVector {
     static final int DISTANCE_BITS = 27;
@@ -53,9 +49,9 @@ final class DistanceVector {
     private static final int BATCHES = 40;
     /** A peer stands for election only if its hash is at most this multiple of the last winner's. */
     private static final double NOMINATION = 1.5;
-    /** A peer with a budget builds a generation in one of so many periods. Its searches correct the vector in between. */
-    private static final int FRUGAL_PERIODS = 5;
-    /** A peer with a budget does not report that a distance has fallen by less than this share. */
+    /** A generation is built in one of so many periods. Searches correct the vector in between. */
+    private static final int PERIODS_PER_GENERATION = 5;
+    /** A peer does not report that a distance has fallen by less than this share. */
     private static final double MINOR_FALL = 0.15;
 
     private final PartialPeerContext self;
@@ -85,7 +81,7 @@ final class DistanceVector {
     DistanceVector(PartialPeerContext self, NeighbourLinks table, int landmarks) {
         this.self = self;
         this.table = table;
-        this.landmarks = self.budget == null ? landmarks : (landmarks + 1) / 2;
+        this.landmarks = landmarks;
         // A short epoch alone does not shorten the building time, but a run whose periods are all shortened does.
         long least = Math.min(
                 2 * MAX_BUILD_MICROS,
@@ -142,15 +138,15 @@ final class DistanceVector {
         }
         int current = (int) (clock / periodMicros) + 1;
         long end = (current - 1) * periodMicros + buildMicros;
-        if (clock < end && takesPartIn(current)) {
+        if (clock < end && buildsIn(current)) {
             start(current);
         }
         nextMicros = clock < end ? end : current * periodMicros;
     }
 
     /** The first generation of a run begins before there are links, so the rare ones are counted from the second. */
-    private boolean takesPartIn(int current) {
-        return self.budget == null || current == 1 || current % FRUGAL_PERIODS == 2;
+    private static boolean buildsIn(int current) {
+        return current == 1 || current % PERIODS_PER_GENERATION == 2;
     }
 
     private void start(int current) {
@@ -158,10 +154,8 @@ final class DistanceVector {
         building = new long[landmarks];
         size = 0;
         long salt = SplitMix64.mix(current / LandmarkVectors.PERIOD);
-        long own = SplitMix64.mix(salt + self.config.ring().place(self.id) + 1)
-                >>> (Long.SIZE - HASH_BITS)
-                << DISTANCE_BITS;
-        own = self.budget == null ? own : PackedVectors.rounded(own);
+        long hash = SplitMix64.mix(salt + self.config.ring().place(self.id) + 1) >>> (Long.SIZE - HASH_BITS);
+        long own = PackedVectors.rounded(hash << DISTANCE_BITS);
         // A peer without links has yet to learn the threshold. It would flood a hopeless entry.
         if (own <= threshold && table.size() > 0) {
             building[size++] = own << 1 | 1;
@@ -221,10 +215,8 @@ final class DistanceVector {
         boolean changed = false;
         int at = 0;
         for (long theirs : entries) {
-            long entry = theirs + Math.min(length, MAX_DISTANCE - (theirs & MAX_DISTANCE));
-            if (self.budget != null) {
-                entry = (entry & ~MAX_DISTANCE) | PackedVectors.rounded(entry & MAX_DISTANCE);
-            }
+            long distance = Math.min(MAX_DISTANCE, (theirs & MAX_DISTANCE) + length);
+            long entry = (theirs & ~MAX_DISTANCE) | PackedVectors.rounded(distance);
             long first = (entry & ~MAX_DISTANCE) << 1;
             while (at < size && mine[at] < first) {
                 at++;
@@ -251,7 +243,7 @@ final class DistanceVector {
 
     /** Returns whether a distance falls too little to be reported. That to the root is a height, and must be exact. */
     private boolean isMinor(int at, long entry) {
-        return self.budget != null && at > 0 && (building[at] >>> 1) - entry < MINOR_FALL * (entry & MAX_DISTANCE);
+        return at > 0 && (building[at] >>> 1) - entry < MINOR_FALL * (entry & MAX_DISTANCE);
     }
 
     private void scheduleFlush() {
@@ -278,17 +270,10 @@ final class DistanceVector {
             at += (int) (building[i] & 1);
             building[i] &= ~1L;
         }
-        Message message = report(changes);
+        Message message = new Distances(clock(), changes);
         for (int peer : table.carrying()) {
             self.send(peer, message);
         }
-    }
-
-    /** The hash of a landmark without a budget does not fit a brief message. */
-    private Message report(long[] entries) {
-        return self.budget != null && Arrays.stream(entries).allMatch(entry -> entry == PackedVectors.rounded(entry))
-                ? new BriefDistances(clock(), entries)
-                : new Distances(clock(), entries);
     }
 
     /** Sends a new neighbour what has been built so far. */
@@ -297,7 +282,7 @@ final class DistanceVector {
         if (size > 0) {
             long[] entries = new long[size];
             Arrays.setAll(entries, i -> building[i] >>> 1);
-            self.send(peer, report(entries));
+            self.send(peer, new Distances(clock(), entries));
         }
     }
 
@@ -318,8 +303,8 @@ final class DistanceVector {
     }
 
     /** See {@link PartialPeer#prefetch}. */
-    long prefetch(int depth, boolean builds) {
-        return depth == 0 ? landmarks + nextMicros : depth > 1 ? 0 : builds ? Prefetch.of(building) : frozen.length;
+    long prefetch(int depth) {
+        return depth == 0 ? landmarks + nextMicros : depth == 1 ? Prefetch.of(building) : 0;
     }
 
     /** Prefetches the memory that the reply to a brief survey will need. */

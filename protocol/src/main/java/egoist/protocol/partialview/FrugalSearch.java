@@ -7,26 +7,22 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses a peer's links with the policy {@code bounded-best-response} when the peer's control traffic is limited by
- * {@code budget-kbps}. To evaluate a possible neighbour, the peer queries it for its distances to a few reference
- * peers, called <em>landmarks</em>. The traffic limit allows only a fixed number of these queries.
+ * Chooses the links of a peer with a partial view under the policy {@code bounded-best-response}. To evaluate a possible
+ * neighbour, the peer queries it for its distances to a few reference peers, called <em>landmarks</em>. The peer's
+ * {@link Budget} allows only a fixed number of these queries.
  *
  * <p>The peer first queries its current neighbours, some of their neighbours, and some random peers. It then asks the
  * most promising peer so far, called the <em>lead</em>, to name some of the lead's own neighbours, and queries those
  * too. It repeats that step until the allowed number of queries is used up. A random walk through the overlay would
  * instead spend queries on peers that are merely steps on its way.
  *
- * <p>The search differs from that of a peer without a limit in three more ways:
+ * <p>The constructor sends the first round of queries, and {@link #resume} continues after each round. Unlike the search
+ * of mode {@code game}, whose queries are free, this one may replace several links at once (see {@link LinkPlan}).
  *
- * <ul>
- *   <li>The peer may replace several links in one decision (see {@link LinkPlan}), and not only one.
- *   <li>There are half as many landmarks, and a reply has one byte for each distance. A query includes a hash of the
- *       sender's list of landmarks. The reply lists its landmarks only if they differ from the sender's.
- *   <li>To keep the overlay connected, each peer needs a neighbour that is closer than itself to one elected landmark,
- *       the <em>root</em>. A peer that loses its last such neighbour searches for another at once, up to three times.
- * </ul>
+ * <p>To keep the overlay connected, each peer needs a neighbour that is closer than itself to one elected landmark, the
+ * <em>root</em>. A peer that loses its last such neighbour searches for another at once, up to three times.
  */
-final class FrugalSearch implements VectorSearch {
+final class FrugalSearch {
     /** Links that change during a decision add probes, so the number of rounds needs a bound. */
     private static final int MAX_ROUNDS = 16;
 
@@ -41,7 +37,7 @@ final class FrugalSearch implements VectorSearch {
     private final NeighbourLinks table;
     private final DistanceVector own;
     private final Inquiry inquiry;
-    private final AlignedVectors vectors;
+    private final LandmarkChoice vectors;
     private final int leads;
     /** Whether the peer lacks a link, or a path down to the root. */
     private final boolean urgent;
@@ -72,7 +68,7 @@ final class FrugalSearch implements VectorSearch {
         this.inquiry = inquiry;
         this.probesLeft = probes;
         this.leads = (probes + PROBES_PER_LEAD - 1) / PROBES_PER_LEAD;
-        this.vectors = new AlignedVectors(own.landmarks(), own.frozen(), own.frozenGeneration(), 0);
+        this.vectors = new LandmarkChoice(own.landmarks(), own.frozen(), own.frozenGeneration());
         inquiry.expect(own.frozen());
         for (int peer : table.carrying()) {
             askForNames(peer, true, NAMED_BY_NEIGHBOUR);
@@ -94,13 +90,14 @@ final class FrugalSearch implements VectorSearch {
         }
     }
 
-    @Override
-    public AlignedVectors vectors() {
+    /** Returns the landmarks of this search, to which the caller adds the vectors of all replies. */
+    LandmarkChoice vectors() {
         return vectors;
     }
 
-    @Override
-    public @Nullable Wiring resume(Workspace workspace, int degree) {
+    /** Continues after a round. Returns the next wiring, or null if another round has been sent. */
+    @Nullable
+    Wiring resume(int degree) {
         boolean mayAsk = !inquiry.hurried && ++rounds <= MAX_ROUNDS;
         if (mayAsk) {
             probeNewPeers();

@@ -121,7 +121,7 @@ final class Inquiry {
     void askBriefly(int peer, boolean vector, int neighbours) {
         int slot = slot(peer) < 0 ? add(peer) : slot(peer);
         states[slot] =
-                (states[slot] & AWAITED) | BRIEF | (vector ? Survey.VECTOR : 0) | neighbours * BriefSurvey.PARTNER;
+                (states[slot] & AWAITED) | BRIEF | (vector ? BriefSurvey.VECTOR : 0) | neighbours * BriefSurvey.PARTNER;
         send(slot, 0, PartialPeerContext.NO_PEERS);
     }
 

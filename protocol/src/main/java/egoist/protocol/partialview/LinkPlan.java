@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Selects a peer's best set of links from the candidates that the peer has queried so far. The best links give the
  * smallest sum of distances to a few reference peers, called <em>landmarks</em>. {@link FrugalSearch} uses this class
- * to run the policy {@code bounded-best-response} under a limit on control traffic.
+ * to run the policy {@code bounded-best-response} with partial views.
  *
  * <p>If the peer has too few links, this class first adds links. It then replaces links until no replacement is
  * worthwhile. Making all these changes in one decision saves traffic, because a later decision would have to query the

@@ -2,15 +2,14 @@ package egoist.protocol.partialview;
 
 import static egoist.protocol.partialview.DistanceVector.MAX_DISTANCE;
 
-import egoist.protocol.message.ViewMessage.BriefDistances;
+import egoist.protocol.message.ViewMessage.Distances;
 import egoist.protocol.message.ViewMessage.PackedVector;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 
 /**
  * Compresses a peer's list of distances to a few reference peers (<em>landmarks</em>) to one byte per distance, and
- * expands such lists again. Peers that run the policy {@code bounded-best-response} send these lists to each other, and
- * use the compressed format if their control traffic is limited.
+ * expands such lists again. Peers that run the policy {@code bounded-best-response} reply to surveys in this format.
  */
 final class PackedVectors {
     static final PackedVector EMPTY = pack(PartialPeerContext.NO_ENTRIES, 0);
@@ -19,7 +18,7 @@ final class PackedVectors {
 
     private PackedVectors() {}
 
-    /** Rounds the hash and the distance of an entry to the precision of {@link BriefDistances}; the distance upwards. */
+    /** Rounds the hash and the distance of an entry to the precision of {@link Distances}; the distance upwards. */
     static long rounded(long entry) {
         long hash = DistanceVector.hash(entry);
         long distance = entry & MAX_DISTANCE;
@@ -29,7 +28,7 @@ final class PackedVectors {
 
     /** Returns a mask of the bits of a number that lie beyond that precision. */
     private static long insignificant(long number) {
-        return Math.max(0, (Long.highestOneBit(number) >>> (BriefDistances.PRECISION - 1)) - 1);
+        return Math.max(0, (Long.highestOneBit(number) >>> (Distances.PRECISION - 1)) - 1);
     }
 
     /** Returns a digest of the landmarks of a vector. */

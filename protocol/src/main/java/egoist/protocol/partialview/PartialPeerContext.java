@@ -7,7 +7,6 @@ import egoist.protocol.metric.LinkSample;
 import egoist.protocol.policy.LandmarkRule;
 import egoist.protocol.policy.PolicyHooks;
 import egoist.protocol.policy.WiringPolicy;
-import egoist.protocol.policy.runtime.Budgeted;
 import egoist.protocol.policy.runtime.Decision;
 import egoist.protocol.policy.runtime.LinkGap;
 import egoist.protocol.policy.runtime.PolicyDecorator;
@@ -36,7 +35,7 @@ final class PartialPeerContext {
 
     final boolean bothWays;
     final boolean talks;
-    /** Null if the peer may send as much as its policy needs. */
+    /** Null if the peer may send as much as its policy needs. A peer that searches by vectors always has one. */
     final @Nullable Budget budget;
 
     final LinkGap gap = new LinkGap();
@@ -54,7 +53,7 @@ final class PartialPeerContext {
         this.listed = PolicyHooks.acceptsLinks(config.policy(), id);
         this.bothWays = PolicyHooks.forPeer(config.policy(), id).linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
         this.talks = PolicyMessaging.isUsedBy(policy());
-        double kbps = Budgeted.kbpsOf(policy());
+        double kbps = Budget.kbps(policy(), config);
         this.budget = kbps > 0 ? new Budget(kbps, config, table, environment.nowMicros()) : null;
     }
 

@@ -17,9 +17,4 @@ final class Prefetch {
         }
         return read;
     }
-
-    /** Reads the first and the last cache line of an array. */
-    static long ends(long[] array) {
-        return array.length == 0 ? 0 : array[array.length - 1];
-    }
 }

@@ -13,15 +13,15 @@
  *   <li>{@code Budget} counts the peer's control traffic, if that traffic is limited.
  *   <li>{@code Roots} detects that the overlay is partitioned.
  *   <li>{@code DistanceVector} finds the distances to a few reference peers (<em>landmarks</em>), for the policy
- *       {@code bounded-best-response}. {@code PackedVectors} compresses those distances, and {@code AlignedVectors}
- *       makes those of different peers comparable.
+ *       {@code bounded-best-response}. {@code PackedVectors} compresses those distances, and {@code LandmarkChoice}
+ *       picks the landmarks of a search.
  *   <li>{@code NearestPeers} holds the nearest peers found so far, for policies that link to nearby peers.
  *   <li>{@code Inquiry} tracks the requests that the peer sends to possible neighbours before it chooses its links, and
  *       their replies.
  *   <li>{@code Talker} runs a policy that exchanges its own messages with other peers.
  *   <li>{@code LocalProblems} and {@code PolicySearch} can run any policy, with the help of {@code LocalIds} and
- *       {@code GlobalIds}. {@code LandmarkSearch} runs {@code bounded-best-response}, and {@code FrugalSearch},
- *       {@code LinkPlan} and {@code BestOffers} run that policy under a limit on traffic.
+ *       {@code GlobalIds}. {@code FrugalSearch}, {@code LinkPlan} and {@code BestOffers} run
+ *       {@code bounded-best-response}.
  *   <li>{@code Decisions} determines when the peer starts to choose its links, and how long it waits for replies.
  * </ol>
  *

@@ -162,8 +162,8 @@ public final class WiringPolicies {
                             "bounded-best-response",
                             "best response by distances to a few landmarks and a few probes, for overlays of any size;"
                                     + " links carry traffic in both directions",
-                            Budgeted.with(BoundedBestResponse.PARAMETERS),
-                            p -> Budgeted.of(BoundedBestResponse.of(p), p))
+                            Budgeted.withDefault(BoundedBestResponse.PARAMETERS),
+                            p -> Budgeted.unlessDefault(BoundedBestResponse.of(p), p))
                     .add(
                             "topology-biased-best-response",
                             "BRtp: best response among sampled peers that are central in their neighbourhood",

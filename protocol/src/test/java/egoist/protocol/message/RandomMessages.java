@@ -36,9 +36,7 @@ public final class RandomMessages {
                 random.nextBoolean(),
                 partners,
                 random.ints(partners.length, 0, 100_000).toArray(),
-                peers(),
-                random.nextInt(3),
-                entries());
+                peers());
     }
 
     private Message briefReply() {
@@ -93,10 +91,7 @@ public final class RandomMessages {
                         ? new ViewMessage.Survey(number(), random.nextInt(16), peers())
                         : new ViewMessage.BriefSurvey(number(), random.nextInt(256), random.nextInt());
             case SURVEY_REPLY -> random.nextBoolean() ? surveyReply() : briefReply();
-            case DISTANCES ->
-                random.nextBoolean()
-                        ? new ViewMessage.Distances(number(), entries())
-                        : new ViewMessage.BriefDistances(number(), entries());
+            case DISTANCES -> new ViewMessage.Distances(number(), entries());
         };
     }
 

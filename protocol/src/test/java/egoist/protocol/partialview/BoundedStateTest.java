@@ -8,8 +8,10 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +58,12 @@ class BoundedStateTest {
                     + Arrays.stream(array)
                             .mapToLong(each -> 4 + size(each, seen))
                             .sum();
+        }
+        if (object instanceof List<?> list) {
+            return size + size(list.toArray(), seen);
+        }
+        if (object instanceof BitSet bits) {
+            return size + size(bits.toLongArray(), seen);
         }
         if (type.isArray()) {
             return size + (type == long[].class ? 8L : 4L) * Array.getLength(object);

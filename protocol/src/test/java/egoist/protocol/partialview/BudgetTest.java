@@ -5,6 +5,7 @@ import static egoist.protocol.partialview.DistanceVector.MAX_DISTANCE;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.PeerConfig;
@@ -14,6 +15,7 @@ import egoist.protocol.message.ViewMessage.BriefReply;
 import egoist.protocol.message.ViewMessage.PackedVector;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -65,11 +67,34 @@ class BudgetTest {
     }
 
     @Test
-    void aThirdOfTheTrafficGivesPathsAsShort() {
-        PartialWorld free = PartialWorld.of("bounded-best-response", PEERS, 2);
-        PartialWorld frugal = PartialWorld.of("bounded-best-response 1.3", PEERS, 2);
-        assertTrue(3 * kbps(frugal, 600) < kbps(free, 600));
-        assertTrue(frugal.meanDelay() < 1.03 * free.meanDelay(), frugal.meanDelay() + " and " + free.meanDelay());
+    void theDefaultGivesPathsAsShortAsNoLimitWithLessTraffic() {
+        PartialWorld free = PartialWorld.of("bounded-best-response 0", PEERS, 2);
+        PartialWorld limited = PartialWorld.of("bounded-best-response", PEERS, 2);
+        double spent = kbps(limited, 900);
+        assertTrue(spent <= 2 && spent < kbps(free, 900), spent + " kbit/s");
+        assertEquals(1, limited.meanDelay() / free.meanDelay(), 0.02);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "bounded-best-response,     4,  1,  5s,    2",
+        "bounded-best-response,     16, 1,  5s,    8",
+        "bounded-best-response,     6,  10, 500ms, 30",
+        "bounded-best-response,     6,  1,  500ms, 3.13",
+        "bounded-best-response 1.5, 6,  10, 5s,    1.5",
+        "bounded-best-response 0,   6,  1,  5s,    1e9",
+        "close-random,              6,  10, 5s,    0"
+    })
+    void theDefaultFollowsKAndTheSpeedUpAndExceedsTheUpkeep(
+            String policy, int k, double speedUp, String keepAlive, double kbps) {
+        PeerConfig config = PartialWorld.config(PartialWorld.policy(policy), k, Map.of("keep-alive", keepAlive))
+                .withSpeedUp(speedUp);
+        assertEquals(kbps, Budget.kbps(config.policy(), config), 0.01);
+    }
+
+    @Test
+    void aNegativeBudgetOtherThanTheDefaultIsRefused() {
+        assertThrows(IllegalArgumentException.class, () -> PartialWorld.policy("bounded-best-response -0.5"));
     }
 
     @Test
@@ -86,7 +111,7 @@ class BudgetTest {
 
     @Test
     void peersWithAndWithoutABudgetFormOneGoodOverlay() {
-        PeerConfig free = PartialWorld.config(PartialWorld.policy("bounded-best-response"), 4);
+        PeerConfig free = PartialWorld.config(PartialWorld.policy("bounded-best-response 0"), 4);
         PeerConfig frugal = PartialWorld.config(PartialWorld.policy("bounded-best-response 2"), 4);
         PartialWorld mixed = new PartialWorld(PEERS, 4, id -> id % 2 == 0 ? free : frugal)
                 .joinAll()

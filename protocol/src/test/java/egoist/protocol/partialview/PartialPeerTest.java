@@ -1,6 +1,5 @@
 package egoist.protocol.partialview;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.RandomMessages;
-import egoist.protocol.message.ViewMessage.Survey;
-import egoist.protocol.message.ViewMessage.SurveyReply;
+import egoist.protocol.message.ViewMessage.BriefReply;
+import egoist.protocol.message.ViewMessage.BriefSurvey;
 import egoist.protocol.policy.bounded.BoundedBestResponse;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -23,32 +22,49 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The protocol of peers with partial views. */
 class PartialPeerTest {
     @Test
-    void vectorsHoldTheShortestDistancesToTheSameLandmarks() {
+    void vectorsHoldNearlyTheShortestDistancesToTheSameLandmarks() {
         PeerConfig config =
                 PartialWorld.config(new BoundedBestResponse(10, 40, -1, 0.003, 0), 4, Map.of("epoch", "0s"));
         PartialWorld world = new PartialWorld(60, 1, id -> config).joinAll().run(160);
         Map<Integer, long[]> vectors = new HashMap<>();
         world.listener = (from, message) -> {
-            if (message instanceof SurveyReply reply) {
-                vectors.put(from, reply.vector());
+            if (message instanceof BriefReply reply) {
+                vectors.put(from, PackedVectors.unpack(Objects.requireNonNull(reply.vector())));
             }
         };
         Map<Long, Integer> landmarks = new HashMap<>();
         for (int id : world.present()) {
-            world.peer(id).receive((id + 1) % 60, new Survey(0, Survey.VECTOR, new int[0]));
+            world.peer(id).receive((id + 1) % 60, new BriefSurvey(0, BriefSurvey.VECTOR, 0));
             Arrays.stream(Objects.requireNonNull(vectors.get(id)))
                     .filter(entry -> (entry & DistanceVector.MAX_DISTANCE) == 0)
                     .forEach(entry -> landmarks.put(entry, id));
         }
         assertEquals(10, landmarks.size());
         var paths = new DijkstraShortestPath<>(world.graph());
+        double reported = 0;
+        double shortest = 0;
         for (int id : world.present()) {
-            long[] expected = landmarks.entrySet().stream()
-                    .mapToLong(landmark -> landmark.getKey() + (long) paths.getPathWeight(id, landmark.getValue()))
-                    .sorted()
-                    .toArray();
-            assertArrayEquals(expected, vectors.get(id), "peer " + id);
+            long[] vector = Objects.requireNonNull(vectors.get(id));
+            assertEquals(10, vector.length);
+            long step = Arrays.stream(vector)
+                                    .map(entry -> entry & DistanceVector.MAX_DISTANCE)
+                                    .max()
+                                    .orElseThrow()
+                            / 255
+                    + 1;
+            for (long entry : vector) {
+                var path = paths.getPath(id, landmarks.get(entry & ~DistanceVector.MAX_DISTANCE));
+                // Each peer on the path rounds up, and keeps a small fall to itself unless the landmark is the root.
+                double growth = Math.pow(entry == vector[0] ? 1.0005 : 1.15, path.getLength());
+                long distance = entry & DistanceVector.MAX_DISTANCE;
+                assertTrue(
+                        distance >= path.getWeight() - step && distance <= growth * path.getWeight() + step,
+                        "peer " + id + ": " + distance + " for " + path.getWeight());
+                reported += distance;
+                shortest += path.getWeight();
+            }
         }
+        assertEquals(1, reported / shortest, 0.02);
     }
 
     @Test

@@ -45,7 +45,8 @@ record SimulationSettings(
         int oddDegree = chosen.degree(simulation.degree(), simulation.peers(), 1);
         CostTable costs = shared.costs(metric);
         WiringPolicy policy = PolicyHooks.withAllCosts(chosen, (from, to) -> costs.cost(from, to, 0));
-        PeerConfig config = PeerConfig.from(scenario.protocol(), degree, policy, metric, scenario.preference());
+        PeerConfig config = PeerConfig.from(scenario.protocol(), degree, policy, metric, scenario.preference())
+                .withSpeedUp(scenario.speedUp().factor());
         Scenario.Timing timing = scenario.timing();
         PeerResolver peers = UntouchedLinks.forChurn(scenario.start(), shared.network.resolver(), shared.seeds);
         SimulatorOptions options = SimulatorOptions.DEFAULT

@@ -39,19 +39,13 @@ public record BoundedBestResponse(int landmarks, int probes, int limit, double e
     private static final int FIRM_BY_DEGREE = -2;
 
     public static final List<Parameter> PARAMETERS = List.of(
-            Parameter.integer(
-                    "landmarks",
-                    64,
-                    1,
-                    1_024,
-                    "number of peers to which every peer knows its distance; half as many with a budget"),
+            Parameter.integer("landmarks", 64, 1, 1_024, "number of peers to which every peer knows its distance"),
             Parameter.integer(
                     "probes",
                     40,
                     1,
                     10_000,
-                    "greatest number of peers probed for a decision; repeated draws and partners are skipped;"
-                            + " up to 1.5 times as many with a budget"),
+                    "greatest number of peers probed for a decision; repeated draws and partners are skipped"),
             Parameter.integer(
                     "most-links",
                     BY_DEGREE,

@@ -40,29 +40,6 @@ public final class BoundedSearch {
      */
     public record Change(int closed, int opened, int length) {}
 
-    /**
-     * The state of a decision after some batches of probes, from which it continues when further replies have arrived.
-     * It is valid only while the deciding peer's links and landmarks stay the same.
-     */
-    public static final class Progress {
-        private int stages;
-        private SplitMix64 random;
-        private @Nullable Change best;
-        private int bestCost;
-        private int lead;
-        private int leadCost = Integer.MAX_VALUE;
-
-        /** The peer whose surroundings the last stage probed. */
-        private int explored;
-
-        /** Creates the state before the first probe. */
-        public Progress(int peer, long seed) {
-            this.random = new SplitMix64(seed);
-            this.lead = peer;
-            this.explored = peer;
-        }
-    }
-
     private final int probes;
     private final double epsilon;
     private final double redundancy;
@@ -82,12 +59,6 @@ public final class BoundedSearch {
     @SuppressWarnings("UnusedVariable") // Storing the result keeps the compiler from removing the reads.
     private long prefetched;
 
-    private boolean fills;
-
-    /** Whether this call has priced the present links, and whether an earlier call of the decision has. */
-    private boolean surveyed;
-
-    private boolean resumed;
     private int batched;
     private int choices;
     private int self;
@@ -127,70 +98,43 @@ public final class BoundedSearch {
      * @param degree the number of links that the peer may open
      */
     public @Nullable Change decide(SearchContext context, int peer, int degree, long seed) {
-        return decide(context, peer, degree, new Progress(peer, seed));
-    }
-
-    /**
-     * Continues a decision. If it has to {@linkplain SearchContext#awaitsReplies wait}, the result is null and
-     * {@code progress} holds the stages that are complete.
-     */
-    public @Nullable Change decide(SearchContext context, int peer, int degree, Progress progress) {
         self = peer;
         int neighbours = Math.min(Offers.BATCH, context.links(self));
         for (int link = 0; link < neighbours; link++) {
             batch[link] = context.neighbour(self, link);
         }
         prefetched = context.prefetch(self, batch, neighbours);
-        fills = findChoices(context, degree);
+        boolean fills = findChoices(context, degree);
         if (choices == 0) {
             return null;
         }
         fewLinks = degree;
-        surveyed = false;
-        resumed = progress.stages > 0;
-        best = progress.best;
-        bestCost = progress.bestCost;
-        lead = progress.lead;
-        leadCost = progress.leadCost;
-        for (; progress.stages <= LEAD_ROUNDS; progress.stages++) {
-            SplitMix64 random = progress.random.copy();
-            addStage(context, progress, random);
-            probeBatch(context);
-            if (context.awaitsReplies()) {
-                return null;
-            }
-            progress.random = random;
-            progress.best = best;
-            progress.bestCost = bestCost;
-            progress.explored = progress.lead;
-            progress.lead = lead;
-            progress.leadCost = leadCost;
-        }
+        int present = offers.survey(context, self, closable, choices);
+        bonus = (int) (redundancy * present);
+        best = null;
+        bestCost = fills ? Integer.MAX_VALUE : (int) Math.ceil(present * (1 - epsilon));
+        lead = self;
+        leadCost = Integer.MAX_VALUE;
+        probeCandidates(context, new SplitMix64(seed));
         return best;
     }
 
-    /** Draws the peers of the next stage: first from anywhere and from walks, and later around the lead. */
-    private void addStage(SearchContext context, Progress progress, SplitMix64 random) {
+    /** Probes peers from anywhere and from walks, and then in rounds around the lead. */
+    private void probeCandidates(SearchContext context, SplitMix64 random) {
         int nearLead = 3 * probes / 10;
-        if (progress.stages > 0) {
-            addAround(context, lead, lead != progress.explored, (nearLead + progress.stages - 1) / LEAD_ROUNDS, random);
-            return;
-        }
         int anywhere = Math.max(1, nearLead);
         for (int i = 0; i < anywhere; i++) {
             add(context, context.randomPeer(random.nextInt()));
         }
         addWalks(context, self, probes - nearLead - anywhere, LONGEST_WALK, random);
-    }
-
-    /** Prices the present links. A call that only advances its walks does not need that. */
-    private void survey(SearchContext context) {
-        int present = offers.survey(context, self, closable, choices);
-        bonus = (int) (redundancy * present);
-        if (!resumed) {
-            bestCost = fills ? Integer.MAX_VALUE : (int) Math.ceil(present * (1 - epsilon));
+        probeBatch(context);
+        int explored = self;
+        for (int round = 0; round < LEAD_ROUNDS; round++) {
+            int centre = lead;
+            addAround(context, centre, centre != explored, (nearLead + round) / LEAD_ROUNDS, random);
+            probeBatch(context);
+            explored = centre;
         }
-        surveyed = true;
     }
 
     /** Lists the links that the peer may give up; returns true if it has an empty slot, which is then the only choice. */
@@ -269,13 +213,6 @@ public final class BoundedSearch {
 
     private void probeBatch(SearchContext context) {
         prefetched = context.prefetch(self, batch, batched);
-        if (context.awaitsReplies()) {
-            batched = 0;
-            return;
-        }
-        if (!surveyed) {
-            survey(context);
-        }
         int count = 0;
         for (int i = 0; i < batched; i++) {
             batch[count] = batch[i];

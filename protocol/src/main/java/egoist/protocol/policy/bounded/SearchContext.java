@@ -47,11 +47,6 @@ public interface SearchContext {
      */
     long prefetch(int self, int[] peers, int count);
 
-    /** Returns whether a query is still unanswered. The search then stops, and must be called again later. */
-    default boolean awaitsReplies() {
-        return false;
-    }
-
     /** Converts a length to the unit of the vectors. */
     int units(int length);
 }

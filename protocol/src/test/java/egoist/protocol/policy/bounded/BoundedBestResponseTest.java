@@ -190,7 +190,7 @@ class BoundedBestResponseTest {
             SearchContext watched = (SearchContext) Proxy.newProxyInstance(
                     getClass().getClassLoader(), new Class<?>[] {SearchContext.class}, (proxy, method, arguments) -> {
                         String name = method.getName();
-                        if (!Set.of("randomPeer", "units", "awaitsReplies").contains(name)) {
+                        if (!Set.of("randomPeer", "units").contains(name)) {
                             assertTrue(known.contains(arguments[name.equals("ping") ? 1 : 0]), name);
                         }
                         pings[0] += name.equals("ping") ? 1 : 0;

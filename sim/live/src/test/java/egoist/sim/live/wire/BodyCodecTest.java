@@ -21,7 +21,6 @@ import egoist.protocol.message.Nack;
 import egoist.protocol.message.Ping;
 import egoist.protocol.message.Pong;
 import egoist.protocol.message.ViewMessage;
-import egoist.protocol.message.ViewMessage.BriefDistances;
 import egoist.protocol.message.ViewMessage.BriefReply;
 import egoist.protocol.message.ViewMessage.BriefSurvey;
 import egoist.protocol.message.ViewMessage.Distances;
@@ -63,12 +62,8 @@ class BodyCodecTest {
         return LongStream.generate(element).limit(random.nextInt(70)).toArray();
     }
 
-    private long[] vector() {
-        return list(() -> bits(34) << DISTANCE_BITS | bits(DISTANCE_BITS));
-    }
-
     private long rounded(int most) {
-        return bits(BriefDistances.PRECISION) << random.nextInt(most - BriefDistances.PRECISION + 1);
+        return bits(Distances.PRECISION) << random.nextInt(most - Distances.PRECISION + 1);
     }
 
     /** Draws one message or packet of every kind. */
@@ -104,9 +99,7 @@ class BodyCodecTest {
                         random.nextBoolean(),
                         neighbours,
                         costs,
-                        ids(),
-                        (int) bits(20),
-                        vector()),
+                        ids()),
                 new BriefSurvey(bits(45), (int) bits(7), random.nextInt()),
                 new BriefReply(
                         bits(45),
@@ -116,8 +109,7 @@ class BodyCodecTest {
                         random.nextBoolean(),
                         ids(),
                         random.nextBoolean() ? packed : null),
-                new Distances(bits(45), vector()),
-                new BriefDistances(bits(45), list(() -> rounded(34) << DISTANCE_BITS | rounded(DISTANCE_BITS))),
+                new Distances(bits(45), list(() -> rounded(34) << DISTANCE_BITS | rounded(DISTANCE_BITS))),
                 new Ping(bits(45)),
                 new Pong(bits(45), 0),
                 new KeepAlive(random.nextBoolean(), random.nextLong()),
@@ -219,8 +211,8 @@ class BodyCodecTest {
             for (Object content : List.of(
                     new Shuffle(0, true, new long[] {(long) id << 8}, 0),
                     new Survey(0, 0, bad),
-                    new SurveyReply(0, 0, 0, true, true, bad, none, none, 0, new long[0]),
-                    new SurveyReply(0, 0, 0, true, true, none, none, bad, 0, new long[0]),
+                    new SurveyReply(0, 0, 0, true, true, bad, none, none),
+                    new SurveyReply(0, 0, 0, true, true, none, none, bad),
                     new BriefReply(0, 0, 0, true, true, bad, null),
                     Letter.of(1, id),
                     new Packet.Offer(PEERS, 0, 0, 1))) {
