@@ -1,12 +1,12 @@
 package egoist.benchmarks;
 
+import egoist.protocol.landmark.LandmarkVectors;
+import egoist.protocol.landmark.LinkTable;
+import egoist.protocol.landmark.Workers;
 import egoist.protocol.policy.bounded.BoundedBestResponse;
 import egoist.protocol.policy.bounded.BoundedSearch;
-import egoist.protocol.policy.bounded.LandmarkVectors;
-import egoist.protocol.policy.bounded.LinkTable;
 import egoist.protocol.policy.bounded.SearchContext;
 import egoist.protocol.policy.bounded.TableSearchContext;
-import egoist.protocol.policy.bounded.Workers;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;

@@ -1,10 +1,10 @@
 package egoist.protocol.partialview;
 
 import egoist.protocol.Timer;
+import egoist.protocol.landmark.LandmarkVectors;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.ViewMessage.Distances;
 import egoist.protocol.message.ViewMessage.PackedVector;
-import egoist.protocol.policy.bounded.LandmarkVectors;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package egoist.sim.game;
 
+import egoist.protocol.landmark.LandmarkVectors;
+import egoist.protocol.landmark.Workers;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.LandmarkRule;
 import egoist.protocol.policy.PolicyHooks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.bounded.BoundedSearch;
-import egoist.protocol.policy.bounded.LandmarkVectors;
-import egoist.protocol.policy.bounded.Workers;
 import egoist.protocol.policy.runtime.PolicyDecorator;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.measure.PoolWorkers;

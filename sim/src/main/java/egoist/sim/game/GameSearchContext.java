@@ -1,13 +1,13 @@
 package egoist.sim.game;
 
+import egoist.protocol.landmark.LandmarkVectors;
+import egoist.protocol.landmark.LinkTable;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.PolicyHooks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.bounded.BoundedSearch;
-import egoist.protocol.policy.bounded.LandmarkVectors;
-import egoist.protocol.policy.bounded.LinkTable;
 import egoist.protocol.policy.bounded.TableSearchContext;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.measure.CostTable;
@@ -156,7 +156,7 @@ final class GameSearchContext extends TableSearchContext {
     @SuppressWarnings("ReferenceEquality") // The tables are the same object unless peers decide by coordinates.
     void apply(int peer, BoundedSearch.Change change) {
         int length = seen == network ? change.length() : measured(network, peer, change.opened(), nowMicros);
-        table.apply(peer, new BoundedSearch.Change(change.closed(), change.opened(), length));
+        table.replace(peer, change.closed(), change.opened(), length);
         room[change.opened()]--;
         if (change.closed() != BoundedSearch.NOBODY) {
             room[change.closed()]++;

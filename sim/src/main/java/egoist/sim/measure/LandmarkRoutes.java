@@ -1,12 +1,12 @@
 package egoist.sim.measure;
 
+import egoist.protocol.landmark.LandmarkVectors;
+import egoist.protocol.landmark.LinkTable;
+import egoist.protocol.landmark.Workers;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.ShortestPaths;
-import egoist.protocol.policy.bounded.LandmarkVectors;
-import egoist.protocol.policy.bounded.LinkTable;
-import egoist.protocol.policy.bounded.Workers;
 import egoist.protocol.random.SplitMix64;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package egoist.sim.measure;
 
-import egoist.protocol.policy.bounded.Workers;
+import egoist.protocol.landmark.Workers;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 

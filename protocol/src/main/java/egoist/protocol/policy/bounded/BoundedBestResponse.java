@@ -1,5 +1,6 @@
 package egoist.protocol.policy.bounded;
 
+import egoist.protocol.landmark.LandmarkVectors;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;

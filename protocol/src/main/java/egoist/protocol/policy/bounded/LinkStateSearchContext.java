@@ -2,6 +2,9 @@ package egoist.protocol.policy.bounded;
 
 import static egoist.protocol.metric.PathAlgebra.NO_LINK;
 
+import egoist.protocol.landmark.LandmarkVectors;
+import egoist.protocol.landmark.LinkTable;
+import egoist.protocol.landmark.Workers;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.TwoWayLinks;
@@ -56,7 +59,7 @@ final class LinkStateSearchContext extends TableSearchContext {
         do {
             change = search.decide(context, self, problem.degree(), seeds.nextLong());
             if (change != null) {
-                table.apply(self, change);
+                table.replace(self, change.closed(), change.opened(), change.length());
             }
         } while (change != null && table.opened(self).length < problem.degree());
         return Wiring.of(table.opened(self));

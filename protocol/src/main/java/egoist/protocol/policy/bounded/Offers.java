@@ -1,5 +1,8 @@
 package egoist.protocol.policy.bounded;
 
+import egoist.protocol.landmark.Lanes;
+import egoist.protocol.landmark.LinkTable;
+
 /**
  * Computes what a peer's cost would be if it replaced one of its links, for {@link BoundedSearch}. The cost is the sum
  * of the peer's distances to a few reference peers, called <em>landmarks</em>. The distance to a landmark through one

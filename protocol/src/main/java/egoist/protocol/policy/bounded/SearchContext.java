@@ -1,5 +1,7 @@
 package egoist.protocol.policy.bounded;
 
+import egoist.protocol.landmark.LandmarkVectors;
+import egoist.protocol.landmark.LinkTable;
 import egoist.protocol.metric.PathAlgebra;
 
 /**

@@ -1,5 +1,8 @@
 package egoist.protocol.policy.bounded;
 
+import egoist.protocol.landmark.LandmarkVectors;
+import egoist.protocol.landmark.LinkTable;
+
 /**
  * A base class for implementations of {@link SearchContext} that have the whole overlay in memory, such as the
  * simulator's. It answers the queries of {@link BoundedSearch} about other peers by looking them up in a

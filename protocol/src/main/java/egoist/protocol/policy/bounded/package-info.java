@@ -5,7 +5,7 @@
  *
  * <p>Start reading at {@link BoundedSearch}, which has the algorithm. It gets all its information through the interface
  * {@link SearchContext}, which the simulator and a peer with a link-state database implement. A peer with a partial
- * view pays for each query, and has a search of its own. {@link BoundedBestResponse} holds the policy's parameters, and {@link LandmarkVectors}
+ * view pays for each query, and has a search of its own. {@link BoundedBestResponse} holds the policy's parameters, and {@code LandmarkVectors}
  * computes the distances if the whole overlay is in memory. {@code protocol/docs/design/partial-views.md} describes the
  * design.
  */

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.fullview.Effort;
+import egoist.protocol.landmark.LandmarkVectors;
+import egoist.protocol.landmark.Lanes;
+import egoist.protocol.landmark.LinkTable;
+import egoist.protocol.landmark.Workers;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.JGraphTDijkstra;
 import egoist.protocol.overlay.Overlay;
@@ -140,7 +144,7 @@ class BoundedBestResponseTest {
                     BoundedSearch.Change change = search.decide(world, peer, degree, 1000L * epoch + peer);
                     if (change != null) {
                         swaps++;
-                        table.apply(peer, change);
+                        table.replace(peer, change.closed(), change.opened(), change.length());
                         field.wirings[peer] = Wiring.of(table.opened(peer));
                         assertTrue(connected(field), "seed " + seed + ", epoch " + epoch + ", peer " + peer);
                     }

@@ -47,7 +47,7 @@ class PackageLayersTest {
         protocol.parameter
         protocol.metric protocol.policy.preference
         protocol.message
-        protocol.overlay
+        protocol.overlay protocol.landmark
         protocol.policy protocol.forwarding
         protocol.policy.search protocol.forwarding.dissemination
         protocol.policy.BestResponse protocol.policy.runtime

@@ -1,10 +1,10 @@
-package egoist.protocol.policy.bounded;
+package egoist.protocol.landmark;
 
 import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 
 /**
- * Adjacency lists of the whole overlay for the policy {@link BoundedBestResponse}. For each peer, the table stores its
+ * Adjacency lists of the whole overlay for the policy {@code BoundedBestResponse}. For each peer, the table stores its
  * neighbours, the length of each link, and which end opened the link.
  *
  * <p>All lists share one array. A peer's list consists of its number of links followed by the neighbours' ids, so one
@@ -65,7 +65,7 @@ public final class LinkTable {
                 : Math.min(PathAlgebra.MAX_LINK_COST, REFERENCE_BANDWIDTH / Math.max(1, mean));
     }
 
-    int peers() {
+    public int peers() {
         return peers;
     }
 
@@ -76,7 +76,7 @@ public final class LinkTable {
     }
 
     /** Returns the number of links in a {@link #row}. */
-    int size(int row) {
+    public int size(int row) {
         return cells[row];
     }
 
@@ -89,7 +89,7 @@ public final class LinkTable {
     }
 
     /** Returns whether a link has the flag {@link #OPENED} or {@link #ACCEPTED}. */
-    boolean has(int row, int link, int flag) {
+    public boolean has(int row, int link, int flag) {
         return (cells[row + 1 + link] & flag) != 0;
     }
 
@@ -117,14 +117,18 @@ public final class LinkTable {
         lengths[at] = length;
     }
 
-    /** Makes a peer's change in the rows of all peers that it concerns. */
-    public void apply(int peer, BoundedSearch.Change change) {
-        if (change.closed() != BoundedSearch.NOBODY) {
-            clear(peer, change.closed(), OPENED);
-            clear(change.closed(), peer, ACCEPTED);
+    /**
+     * Replaces a link that a peer has opened, in the rows of all peers that it concerns.
+     *
+     * @param closed negative if the peer only adds a link
+     */
+    public void replace(int peer, int closed, int opened, int length) {
+        if (closed >= 0) {
+            clear(peer, closed, OPENED);
+            clear(closed, peer, ACCEPTED);
         }
-        append(peer, change.opened(), change.length(), OPENED);
-        append(change.opened(), peer, change.length(), ACCEPTED);
+        append(peer, opened, length, OPENED);
+        append(opened, peer, length, ACCEPTED);
     }
 
     /** Clears flags of a link, and removes the link if it has none left. */

@@ -1,8 +1,8 @@
-package egoist.protocol.policy.bounded;
+package egoist.protocol.landmark;
 
 /**
  * Arithmetic on four 15-bit distances at once, packed into the four 16-bit parts (<em>lanes</em>) of a {@code long}. It
- * speeds up the policy {@link BoundedBestResponse}, which adds and compares long arrays of distances. Plain
+ * speeds up the policy {@code BoundedBestResponse}, which adds and compares long arrays of distances. Plain
  * {@code short} arrays would be slower: the JIT compiler of Java 17 turns additions, shifts and masks into SIMD
  * instructions, but not the minimum of {@code short} values.
  *
@@ -16,7 +16,7 @@ public final class Lanes {
      * Vectors are padded with zeros to a multiple of this many words, the size of a cache line. A loop over one line has
      * a constant length, so the compiler unrolls it completely.
      */
-    static final int LINE = 8;
+    public static final int LINE = 8;
 
     /** The distance of a landmark that is out of reach. An offer, at most 2.125 times this value, fits a lane. */
     public static final int FAR = 15_400;
@@ -43,7 +43,7 @@ public final class Lanes {
     }
 
     /** Returns a word with the same value in all lanes. */
-    static long all(int value) {
+    public static long all(int value) {
         return value * ONES;
     }
 
@@ -58,18 +58,18 @@ public final class Lanes {
     }
 
     /** Returns {@code max(0, a - b)} in each lane. */
-    static long excess(long a, long b) {
+    public static long excess(long a, long b) {
         long difference = (a | TOPS) - b;
         long notLess = difference & TOPS;
         return difference & (notLess - (notLess >>> 15));
     }
 
-    static long min(long a, long b) {
+    public static long min(long a, long b) {
         return a - excess(a, b);
     }
 
     /** Returns 0 in the lanes that are 0, and {@link #FAR} in the others. */
-    static long farUnlessZero(long word) {
+    public static long farUnlessZero(long word) {
         long positive = ((word | TOPS) - ONES) & TOPS;
         return all(FAR) & (positive - (positive >>> 15));
     }
@@ -78,18 +78,18 @@ public final class Lanes {
      * Returns the distances over a link to another peer. If that peer's distance is at least the own distance plus the
      * link, its path may lead back through the deciding peer, and an eighth of its distance is added.
      */
-    static long offer(long theirs, long link, long mine) {
+    public static long offer(long theirs, long link, long mine) {
         long mayLeadBack = ((theirs | TOPS) - mine - link) & TOPS;
         return theirs + link + ((theirs >>> 3) & ((mayLeadBack >>> 2) - (mayLeadBack >>> 15)));
     }
 
     /** Adds neighbouring lanes into two 32-bit halves. Such words can be summed without overflow. */
-    static long widened(long word) {
+    public static long widened(long word) {
         return (word & EVEN) + ((word >>> 16) & EVEN);
     }
 
     /** Returns the sum of the two halves of a {@link #widened} word. */
-    static int total(long halves) {
+    public static int total(long halves) {
         return (int) halves + (int) (halves >>> 32);
     }
 }

@@ -1,4 +1,4 @@
-package egoist.protocol.policy.bounded;
+package egoist.protocol.landmark;
 
 import java.util.function.IntConsumer;
 

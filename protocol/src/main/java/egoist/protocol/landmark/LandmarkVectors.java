@@ -1,4 +1,4 @@
-package egoist.protocol.policy.bounded;
+package egoist.protocol.landmark;
 
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
@@ -7,12 +7,12 @@ import java.util.stream.IntStream;
 
 /**
  * Computes every peer's shortest distances to a few reference peers, called <em>landmarks</em>, for the policy
- * {@link BoundedBestResponse}. The computation works like a distance-vector protocol: in each round, a peer updates its
+ * {@code BoundedBestResponse}. The computation works like a distance-vector protocol: in each round, a peer updates its
  * distances from those neighbours whose distances have changed. A distance takes 16 bits, so 64 landmarks need 128
  * bytes per peer.
  *
  * <p>One peer is also elected as the <em>root</em>, and this class computes every peer's distance to it, called the
- * peer's <em>height</em>. When peers replace links, {@link BoundedSearch} lets no peer lose its last neighbour of
+ * peer's <em>height</em>. When peers replace links, {@code BoundedSearch} lets no peer lose its last neighbour of
  * smaller height. Every peer thus keeps a path to the root, and the overlay stays connected.
  *
  * <p>Several threads may share the work, so one thread may read a distance while another thread updates it. The result
@@ -260,16 +260,16 @@ public final class LandmarkVectors {
     }
 
     /** Reads one word from each cache line of a peer's vector, if it has the default size. */
-    long prefetch(int peer) {
+    public long prefetch(int peer) {
         int at = peer * words;
         return vectors[at] + vectors[at + words / 2] + vectors[at + words - 1];
     }
 
-    void copy(int peer, long[] into, int at) {
+    public void copy(int peer, long[] into, int at) {
         System.arraycopy(vectors, peer * words, into, at, words);
     }
 
-    long height(int peer) {
+    public long height(int peer) {
         return heights[peer];
     }
 }
