@@ -84,7 +84,7 @@ public class BoundedBenchmark extends LauncherForks {
             for (int peer = 0; epoch < EPOCHS && peer < peers; peer++) {
                 BoundedSearch.Change change = decision();
                 if (change != null) {
-                    links.apply(peer, change);
+                    links.replace(peer, change.closed(), change.opened(), change.length());
                 }
             }
         }
