@@ -63,6 +63,14 @@ public interface Environment {
     }
 
     /**
+     * Returns whether a peer with a partial view is to call {@link #solve} and {@link #screen} too, which a real node
+     * requires. In a simulation, such a peer runs its policy itself.
+     */
+    default boolean runsEveryPolicy() {
+        return false;
+    }
+
+    /**
      * Returns the problem with the link costs that determine when messages really arrive, for a policy that
      * {@linkplain egoist.protocol.policy.Reads#scoresDeliveries observes deliveries}. Only a simulator knows
      * these costs. A driver that carries messages may add their arrival times instead. The default returns the problem unchanged.

@@ -22,14 +22,16 @@ import egoist.protocol.partialview.PartialViews;
 import egoist.protocol.partialview.Workspace;
 import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.WiringProblem;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a {@link PartialPeer} on a node, and supplies what a simulation supplies: a roster, link costs without
@@ -47,13 +49,12 @@ final class HostedPartialPeer {
 
     private final MemberContext self;
     private final MemberList list;
-    private final Workspace workspace = new Workspace();
     private final Set<Timer> pendingTimers = EnumSet.noneOf(Timer.class);
 
     /** The number of pings that each new neighbour has yet to get. */
     private final Map<Integer, Integer> measuring = new LinkedHashMap<>();
 
-    private final SortedSet<Integer> oldLinks = new TreeSet<>();
+    private final Set<Integer> oldLinks = new TreeSet<>();
     private long oldLinksUntilMicros;
     private PeerConfig config;
     private LinkDialler dialler;
@@ -74,15 +75,11 @@ final class HostedPartialPeer {
     }
 
     private PartialPeer newPeer(PeerConfig settings, Environment outputs) {
-        return (PartialPeer) PartialViews.newPeer(self.id, settings, outputs, self.random, workspace);
+        return (PartialPeer) PartialViews.newPeer(self.id, settings, outputs, self.random, new Workspace());
     }
 
     PartialPeer peer() {
         return peer;
-    }
-
-    PeerConfig config() {
-        return config;
     }
 
     /** Returns the peers at the other end of any open link, ascending. */
@@ -233,13 +230,30 @@ final class HostedPartialPeer {
         }
     }
 
+    /** Returns the problem of a newcomer with other settings that has found this peer's neighbours, or null. */
+    @Nullable
+    WiringProblem trial(PeerConfig next) {
+        int[] candidates = Arrays.stream(self.neighbours).filter(member -> peer.linkCost(member) >= 0).toArray();
+        List<WiringProblem> posed = new ArrayList<>();
+        Environment outputs = new Outputs() {
+            @Override
+            public void solve(WiringProblem problem) {
+                posed.add(problem);
+            }
+        };
+        if (candidates.length > 0) {
+            newPeer(next, outputs).poseTrial(candidates, peer::linkCost);
+        }
+        return posed.isEmpty() ? null : posed.get(0);
+    }
+
     void leave(boolean restarts) {
         peer.leave(restarts);
         closeOldLinks();
     }
 
     /** Receives the peer's outputs. */
-    private final class Outputs implements Environment {
+    private class Outputs implements Environment {
         @Override
         public void send(int to, Message message) {
             if (to == Bootstrap.ID) {
@@ -285,6 +299,16 @@ final class HostedPartialPeer {
         @Override
         public void solve(WiringProblem problem) {
             self.driver.solve(problem);
+        }
+
+        @Override
+        public boolean screen(WiringProblem problem, int requester) {
+            return self.driver.screen(problem, requester);
+        }
+
+        @Override
+        public boolean runsEveryPolicy() {
+            return true;
         }
 
         @Override

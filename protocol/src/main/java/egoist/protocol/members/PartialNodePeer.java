@@ -23,6 +23,7 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.runtime.Decision;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -219,13 +220,31 @@ public final class PartialNodePeer implements NodePeer {
     }
 
     @Override
+    public void decided(Decision decision) {
+        hosted.peer().decided(decision);
+        followLinks();
+    }
+
+    @Override
+    public void decisionFailed(Wiring current) {
+        hosted.peer().decisionFailed(current);
+        followLinks();
+    }
+
+    @Override
+    public void screened(int requester, Wiring closed) {
+        hosted.peer().screened(requester, closed);
+        followLinks();
+    }
+
+    @Override
     public void delivered(int from, long messageId) {
         hosted.peer().delivered(from, messageId);
     }
 
     @Override
     public void idReused() {
-        changePolicy(hosted.config().policy(), hosted.config().degree());
+        hosted.peer().idReused();
     }
 
     @Override
@@ -238,7 +257,7 @@ public final class PartialNodePeer implements NodePeer {
 
     @Override
     public @Nullable WiringProblem trial(WiringPolicy policy, int degree) {
-        return null;
+        return hosted.trial(self.config.withPolicy(policy, degree));
     }
 
     @Override

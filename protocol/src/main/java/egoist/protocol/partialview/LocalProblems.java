@@ -57,7 +57,13 @@ final class LocalProblems {
     /** Null unless the policy talks. */
     final @Nullable Talker talker;
 
+    /** Null unless the driver runs the policy's rule for in-links. */
+    final @Nullable PendingScreens screens;
+
     private Memory memory = Memory.NONE;
+
+    /** The problem that the driver is solving. */
+    private @Nullable WiringProblem posed;
 
     LocalProblems(
             PartialPeerContext self,
@@ -67,7 +73,8 @@ final class LocalProblems {
             @Nullable LocalFacts facts,
             Workspace workspace) {
         this.facts = facts;
-        this.talker = self.talks ? new Talker(self, table, facts, workspace.globalIds) : null;
+        this.screens = self.environment.runsEveryPolicy() ? new PendingScreens(self) : null;
+        this.talker = self.talks ? new Talker(self, table, facts, workspace.globalIds, screens) : null;
         this.self = self;
         this.table = table;
         this.nearest = nearest;
@@ -77,7 +84,7 @@ final class LocalProblems {
     }
 
     /**
-     * Returns the policy's choice, with global ids.
+     * Returns the policy's choice, with global ids. The result means nothing if the driver {@link #isSolving} the problem.
      *
      * @param current the links that the policy may keep
      * @param others the other peers that it may link to
@@ -116,7 +123,34 @@ final class LocalProblems {
         if (talker != null) {
             return talker.round(problem, ids.peersWith(), needs);
         }
-        Decision decision = Decision.of(policy, problem);
+        if (self.environment.runsEveryPolicy() && policy.equals(self.policy())) {
+            posed = problem;
+            self.environment.solve(problem);
+            return Wiring.EMPTY;
+        }
+        return apply(policy, problem, Decision.of(policy, problem));
+    }
+
+    /** Returns whether the driver owes the result of a call of the policy. */
+    boolean isSolving() {
+        return posed != null || (talker != null && talker.isSolving());
+    }
+
+    /**
+     * Takes the driver's result, and returns the links that the peer is to have.
+     *
+     * @param decision null if the policy has failed
+     */
+    Wiring decided(@Nullable Decision decision) {
+        if (talker != null) {
+            return talker.decided(decision);
+        }
+        WiringProblem problem = Objects.requireNonNull(posed);
+        posed = null;
+        return decision == null ? table.wiring(NeighbourLinks.OPEN) : apply(self.policy(), problem, decision);
+    }
+
+    private Wiring apply(WiringPolicy policy, WiringProblem problem, Decision decision) {
         memory = PolicyHints.of(policy).remembers() ? decision.nextMemory(policy, problem) : Memory.NONE;
         self.report(decision);
         int[] peers = decision.links().toArray();
@@ -147,14 +181,16 @@ final class LocalProblems {
 
     /**
      * Returns the neighbours whose in-links a rule closes for a request; they include the requester if it is refused.
+     * There are none yet if the driver runs the rule.
      */
     int[] screen(InLinkRule rule, int requester) {
         if (talker != null) {
             return talker.screen(rule, requester);
         }
-        int[] peers = ids.peersWith(union(
+        int[] named = ids.peersWith(union(
                 table.peers(NeighbourLinks.OPEN | NeighbourLinks.INCOMING),
                 requester < 0 ? PartialPeerContext.NO_PEERS : new int[] {requester}));
+        int[] peers = screens == null ? named : screens.apart(named, requester, ids.bound());
         IntUnaryOperator id = peer -> IntStream.range(0, peers.length)
                 .filter(at -> peers[at] == peer)
                 .findFirst()
@@ -165,7 +201,12 @@ final class LocalProblems {
         WiringProblem problem = ProblemBuilder.request(
                         0, self.config.degree(), PathAlgebra.ADDITIVE, links, current, self.random.nextLong(), memory)
                 .withTies(self.id);
-        return Arrays.stream(rule.close(problem, requester < 0 ? requester : id.applyAsInt(requester)))
+        int requesterId = requester < 0 ? requester : id.applyAsInt(requester);
+        if (screens != null) {
+            screens.pose(problem, requesterId, requester, peers);
+            return PartialPeerContext.NO_PEERS;
+        }
+        return Arrays.stream(rule.close(problem, requesterId))
                 .map(at -> peers[at])
                 .toArray();
     }

@@ -16,6 +16,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.Decision;
 import egoist.protocol.policy.runtime.Mailbox;
+import egoist.protocol.policy.runtime.PolicyMessaging;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -40,13 +41,20 @@ final class Talker {
     private final NeighbourLinks table;
     private final @Nullable LocalFacts facts;
     private final GlobalIds globalIds;
+    private final @Nullable PendingScreens screens;
     final Mailbox mailbox = new Mailbox();
     private Memory memory = Memory.NONE;
+
+    /** The problem that the driver is solving. Letters and timers wait meanwhile. */
+    private @Nullable WiringProblem solving;
+
+    private boolean outdated;
 
     /** The peers from letters that the next search will measure, newest first. */
     private int[] heard = PartialPeerContext.NO_PEERS;
 
-    Talker(PartialPeerContext self, NeighbourLinks table, @Nullable LocalFacts facts, GlobalIds globalIds) {
+    Talker(PartialPeerContext self, NeighbourLinks table, @Nullable LocalFacts facts, GlobalIds globalIds, @Nullable PendingScreens screens) {
+        this.screens = screens;
         this.self = self;
         this.table = table;
         this.facts = facts;
@@ -99,14 +107,42 @@ final class Talker {
 
     /** Handles a letter, and returns the links that the peer is to have. */
     Wiring receive(Envelope envelope) {
+        if (!self.environment.runsEveryPolicy()) {
+            return open(envelope);
+        }
+        if (!mailbox.offer(envelope)) {
+            self.environment.letterDropped();
+        }
+        poseNext();
+        return table.wanted();
+    }
+
+    /** Gives the driver the next waiting letter or due timer, unless it is busy. */
+    void poseNext() {
+        if (solving == null) {
+            Envelope next = mailbox.poll(self.now());
+            if (next == null) {
+                sleep();
+            } else {
+                open(next);
+            }
+        }
+    }
+
+    private Wiring open(Envelope envelope) {
         Wiring current = table.wanted();
         return call(brief(Mailbox.candidates(current, envelope), current), envelope);
     }
 
     /** Passes the due timers to a receiver. */
     void wake(Consumer<Envelope> receiver) {
-        mailbox.deliverTimers(self.now(), receiver);
-        sleep();
+        if (self.environment.runsEveryPolicy()) {
+            mailbox.woke();
+            poseNext();
+        } else {
+            mailbox.deliverTimers(self.now(), receiver);
+            sleep();
+        }
     }
 
     private void sleep() {
@@ -118,16 +154,19 @@ final class Talker {
         LinkFacts links = Objects.requireNonNull(facts(
                 PartialPeerContext.NO_PEERS, requester < 0 ? PartialPeerContext.NO_PEERS : new int[] {requester}));
         Wiring open = table.wiring(NeighbourLinks.OPEN);
-        return rule.close(
-                ProblemBuilder.request(
+        WiringProblem problem = ProblemBuilder.request(
                         self.id,
                         self.config.degree(),
                         PathAlgebra.ADDITIVE,
                         links,
                         open,
                         self.random.nextLong(),
-                        memory),
-                requester);
+                        memory);
+        if (screens != null) {
+            screens.pose(problem, requester, requester, null);
+            return PartialPeerContext.NO_PEERS;
+        }
+        return rule.close(problem, requester);
     }
 
     private WiringProblem brief(int[] candidates, Wiring current) {
@@ -155,10 +194,50 @@ final class Talker {
     }
 
     private Wiring call(WiringProblem posed, @Nullable Envelope envelope) {
-        WiringPolicy policy = self.policy();
         WiringProblem problem = mailbox.pose(posed, envelope, self.now());
-        Decision decision = Decision.of(policy, problem);
-        memory = decision.nextMemory(policy, problem);
+        if (self.environment.runsEveryPolicy()) {
+            solving = problem;
+            self.environment.solve(problem);
+            return problem.current();
+        }
+        return apply(problem, Decision.of(self.policy(), problem));
+    }
+
+    /** Discards the memory, the timers, the waiting letters and the pending result, because an id in them may now name another peer. */
+    void forget() {
+        memory = Memory.NONE;
+        outdated = solving != null;
+        dropped(mailbox.clear());
+    }
+
+    private void dropped(int letters) {
+        IntStream.range(0, letters).forEach(letter -> self.environment.letterDropped());
+    }
+
+    boolean isSolving() {
+        return solving != null;
+    }
+
+    /** Returns whether the driver runs the policy on a letter or a timer. */
+    boolean isReading() {
+        return solving != null && PolicyMessaging.letterOf(solving) != null;
+    }
+
+    /** See {@link LocalProblems#decided}. A sender whose letter makes the policy fail is ignored until the next epoch. */
+    Wiring decided(@Nullable Decision decision) {
+        WiringProblem problem = Objects.requireNonNull(solving);
+        solving = null;
+        Envelope letter = PolicyMessaging.letterOf(problem);
+        if (decision == null && letter != null) {
+            dropped(mailbox.mute(letter.peer()));
+        }
+        boolean useless = outdated;
+        outdated = false;
+        return decision == null || useless ? table.wanted() : apply(problem, decision);
+    }
+
+    private Wiring apply(WiringProblem problem, Decision decision) {
+        memory = decision.nextMemory(self.policy(), problem);
         mailbox.send(decision, self.now(), (letter, to) -> self.send(to, letter));
         self.report(decision);
         sleep();

@@ -18,6 +18,7 @@
  *   <li>{@code NearestPeers} holds the nearest peers found so far, for policies that link to nearby peers.
  *   <li>{@code Inquiry} tracks the requests that the peer sends to possible neighbours before it chooses its links, and
  *       their replies.
+ *   <li>{@code PendingScreens} holds requests for links while a real node runs the policy's rule for in-links.
  *   <li>{@code Talker} runs a policy that exchanges its own messages with other peers.
  *   <li>{@code LocalProblems} and {@code PolicySearch} can run any policy, with the help of {@code LocalIds} and
  *       {@code GlobalIds}. {@code FrugalSearch}, {@code LinkPlan} and {@code BestOffers} run

@@ -1,0 +1,233 @@
+package egoist.protocol.members;
+
+import static egoist.protocol.members.MemberWorld.SECOND;
+import static egoist.protocol.members.MemberWorld.recipe;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.protocol.PeerStatus;
+import egoist.protocol.message.Announcement;
+import egoist.protocol.message.Leaving;
+import egoist.protocol.message.ListMessage;
+import egoist.protocol.message.ListMessage.Version;
+import egoist.protocol.message.Message;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The lists of members that nodes with partial views keep, against the members that really run. */
+class MemberListTest {
+    private static final String BOUNDED = "bounded-best-response";
+    private static final int[] NOBODY = {};
+
+    private static Announcement entry(MemberWorld world, int holder, int member) {
+        return Objects.requireNonNull(world.peer(holder).announcement(member));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void listsBecomeRightAfterChurnWithCrashesLossAndHiddenMembers(long seed) {
+        MemberWorld world = new MemberWorld(30, seed, recipe(BOUNDED));
+        world.loss = 0.05;
+        world.hidden = id -> id % 5 == 4;
+        world.joinWithin(30, 10).run(20);
+        long end = world.now() + 200 * SECOND;
+        IntStream.range(0, 30).forEach(id -> world.churn(id, 150, 40, 0.5, end));
+        world.run(200).secondsUntilListsAreRight(5, 90);
+        assertEquals(1, world.parts());
+    }
+
+    @Test
+    void lossAloneMakesNoMemberCountAsFailed() {
+        MemberWorld world = new MemberWorld(30, 4, recipe("close-random"));
+        world.loss = 0.2;
+        world.hidden = id -> id % 3 == 2;
+        world.joinWithin(30, 10).run(900);
+        assertEquals(0, world.deaths());
+        assertArrayEquals(NOBODY, world.withWrongLists());
+    }
+
+    @Test
+    void theOverlayOutlivesItsFirstMembersAndAnyMemberIntroduces() {
+        MemberWorld world = new MemberWorld(21, 5, recipe(BOUNDED)).joinWithin(20, 10).run(60);
+        IntStream.range(0, 3).forEach(world::crash);
+        world.secondsUntilListsAreRight(1, 40);
+        world.join(20);
+        world.secondsUntilListsAreRight(1, 3);
+        assertEquals(3, world.run(5).peer(20).wiring().size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5, 15})
+    void aPartitionShowsInTheListsAndHeals(int smallerSide) {
+        MemberWorld world = new MemberWorld(30, smallerSide, recipe(BOUNDED));
+        world.hidden = id -> id % 6 == 3;
+        world.joinWithin(30, 10).run(70);
+        world.cut = (one, other) -> (one < smallerSide) != (other < smallerSide);
+        world.secondsUntilListsAreRight(5, 180);
+        world.run(300).cut = (one, other) -> false;
+        world.secondsUntilListsAreRight(5, 180);
+        assertEquals(1, world.run(120).parts());
+    }
+
+    @Test
+    void aPartitionThatOutlastsTheEntriesHealsWhenTheNodeReachesOneMember() {
+        MemberWorld world = MemberWorld.of("bitcoin", 12, 6);
+        world.cut = (one, other) -> one % 2 != other % 2;
+        world.run(1_200).cut = (one, other) -> false;
+        assertNull(world.peer(0).announcement(1));
+        world.peer(0).reached(1);
+        world.secondsUntilListsAreRight(1, 10);
+        assertEquals(1, world.run(120).parts());
+    }
+
+    @Test
+    void aLiarCannotMakeAnyMemberCountAsFailed() {
+        MemberWorld world = new MemberWorld(20, 7, recipe(BOUNDED));
+        world.hidden = id -> id % 4 == 3;
+        world.joinWithin(20, 10).run(60);
+        int seconds = 60;
+        for (int second = 0; second < seconds; second++) {
+            List<Version> all = IntStream.range(1, 20)
+                    .mapToObj(id -> entry(world, id, id))
+                    .map(own -> new Version(world.key(own.origin()), own.epoch(), own.sequence()))
+                    .toList();
+            IntStream.range(1, 20).forEach(id -> world.peer(id).receive(0, new ListMessage.Suspicion(all)));
+            world.run(1);
+        }
+        assertEquals(0, world.run(60).deaths());
+        assertTrue(entry(world, 1, 1).sequence() <= seconds / 5 + 2, "a refutation in each announce-interval");
+    }
+
+    @Test
+    void aSuspectedMemberWhoseRefutationIsWithheldStillAnswersPings() {
+        MemberWorld world = MemberWorld.of("bitcoin", 20, 8);
+        int victim = IntStream.range(1, 20)
+                .filter(id -> Arrays.binarySearch(world.peer(0).floodTargets(), id) < 0)
+                .findFirst()
+                .orElseThrow();
+        // The suspicion gets no further, so the victim never learns of it.
+        int[] neighbours = world.peer(0).floodTargets();
+        world.cut = (one, other) -> one == 0 && Arrays.binarySearch(neighbours, other) >= 0;
+        Announcement own = entry(world, 0, victim);
+        Version version = new Version(world.key(victim), own.epoch(), own.sequence());
+        world.peer(0).receive(neighbours[0], new ListMessage.Suspicion(List.of(version)));
+        world.run(2).cut = (one, other) -> false;
+        assertEquals(0, world.run(60).deaths());
+        assertEquals(0, entry(world, victim, victim).sequence());
+    }
+
+    @Test
+    void twoMembersThatCannotReachEachOtherStayListed() {
+        MemberWorld world = MemberWorld.of(BOUNDED, 10, 9);
+        int neighbour = world.peer(0).wiring().neighbour(0);
+        world.cut = (one, other) -> Math.min(one, other) == 0 && Math.max(one, other) == neighbour;
+        assertEquals(0, world.run(600).deaths());
+    }
+
+    @Test
+    void aLeavingMemberDrainsAndThenCountsAsLeft() {
+        MemberWorld world = MemberWorld.of(BOUNDED, 12, 10);
+        PartialNodePeer leaver = world.peer(3);
+        leaver.leave(false);
+        world.run(1);
+        assertEquals(PeerStatus.Phase.LEAVING, leaver.status().phase());
+        assertTrue(leaver.carrying().size() > 0);
+        Arrays.stream(world.present()).forEach(id -> assertEquals(Leaving.DRAINS, entry(world, id, 3).leaving()));
+        world.run(5);
+        assertTrue(leaver.gone());
+        Arrays.stream(world.present()).forEach(id -> assertTrue(entry(world, id, 3).departed()));
+        assertEquals(0, world.run(60).deaths());
+    }
+
+    @Test
+    void aRestartingMemberHasAMinuteToReturn() {
+        MemberWorld world = MemberWorld.of(BOUNDED, 12, 11);
+        world.peer(3).leave(true);
+        world.peer(4).leave(true);
+        world.run(20).join(3);
+        assertEquals(0, world.run(35).deaths());
+        world.secondsUntilListsAreRight(1, 45);
+        assertEquals(10 + 1, world.deaths(), "all count only the other as failed");
+        assertFalse(entry(world, 0, 4).departed());
+    }
+
+    @Test
+    void aRestartedMemberOutdoesTheEntryOfARunWhoseClockWasAhead() {
+        MemberWorld world = MemberWorld.of(BOUNDED, 8, 12);
+        long ahead = (world.now() + 3_600 * SECOND) << 10;
+        world.crash(2);
+        world.peer(0).receive(1, Announcement.departure(2, ahead, 1));
+        world.run(5).join(2);
+        world.secondsUntilListsAreRight(1, 10);
+        assertEquals(ahead + 1, entry(world, 5, 2).epoch());
+    }
+
+    @Test
+    void formerMembersAreForgottenAndTheirIdsServeOthers() {
+        MemberWorld world = new MemberWorld(10, 13, recipe("bitcoin").with("refresh", "20s").with("expiry", "60s"));
+        world.joinWithin(10, 5).run(30);
+        for (int round = 0; round < 6; round++) {
+            int id = 4 + round % 3;
+            if (round % 2 == 0) {
+                world.crash(id);
+            } else {
+                world.peer(id).leave(false);
+            }
+            world.run(160);
+            Arrays.stream(world.present()).forEach(other -> assertEquals(9, world.peer(other).status().announced()));
+            world.reuse(id);
+            world.join(id);
+            world.secondsUntilListsAreRight(1, 5);
+        }
+    }
+
+    @Test
+    void formerMembersNeverOutnumberTheirAllowanceForLong() {
+        int ids = 3 * MemberList.FORMER_ALLOWANCE;
+        MemberWorld world = new MemberWorld(ids, 14, recipe("bitcoin")).joinWithin(3, 1).run(5);
+        IntStream.range(3, ids).forEach(id -> world.peer(0).receive(1, Announcement.departure(id, 1, 1)));
+        assertEquals(ids, world.peer(0).status().announced());
+        assertEquals(3 + MemberList.FORMER_ALLOWANCE, world.run(60).peer(0).status().announced());
+    }
+
+    @Test
+    void aNewcomerDownloadsALongListOnceAndOffersItToNobody() {
+        int members = 200;
+        MemberWorld world = new MemberWorld(members + 1, 15, recipe("bitcoin")).joinWithin(members, 10).run(20);
+        List<Message> sent = new ArrayList<>();
+        world.listener = (from, to, message) -> {
+            if (from == members) {
+                sent.add(message);
+            }
+        };
+        world.join(members);
+        world.secondsUntilListsAreRight(1, 6);
+        int requested = sent.stream().mapToInt(one -> one instanceof ListMessage.Request r ? r.keys().length : 0).sum();
+        int offered = sent.stream().mapToInt(one -> one instanceof ListMessage.Offer o ? o.versions().size() : 0).sum();
+        assertEquals(members, requested);
+        assertTrue(offered < 3 * members, "offered " + offered);
+    }
+
+    @Test
+    void aQuietListSendsOnlyShortComparisons() {
+        MemberWorld world = MemberWorld.of("bitcoin", 30, 16);
+        List<Message> sent = new ArrayList<>();
+        world.listener = (from, to, message) -> {
+            if (message instanceof ListMessage || message instanceof Announcement) {
+                sent.add(message);
+            }
+        };
+        world.run(300);
+        assertEquals(30 * 10, sent.size());
+        assertTrue(sent.stream().allMatch(one -> one instanceof ListMessage.Comparison c && c.digests().length == 1));
+    }
+}
