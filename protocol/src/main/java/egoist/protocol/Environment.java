@@ -71,6 +71,14 @@ public interface Environment {
     }
 
     /**
+     * Returns whether {@link #nowMicros} counts from the start of the overlay, as in a simulation. Otherwise, peers with
+     * partial views learn the overlay's age from their neighbours.
+     */
+    default boolean countsFromStart() {
+        return true;
+    }
+
+    /**
      * Returns the problem with the link costs that determine when messages really arrive, for a policy that
      * {@linkplain egoist.protocol.policy.Reads#scoresDeliveries observes deliveries}. Only a simulator knows
      * these costs. A driver that carries messages may add their arrival times instead. The default returns the problem unchanged.

@@ -24,9 +24,9 @@ import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.WiringProblem;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -56,6 +56,7 @@ final class HostedPartialPeer {
 
     private final Set<Integer> oldLinks = new TreeSet<>();
     private long oldLinksUntilMicros;
+    private boolean takingOver;
     private PeerConfig config;
     private LinkDialler dialler;
     private PartialPeer peer;
@@ -151,14 +152,8 @@ final class HostedPartialPeer {
 
     /** Keeps the members that cannot be dialled out of the view and the searches. They open their links themselves. */
     private ViewMessage withoutHidden(int from, ViewMessage message) {
-        if (message instanceof Shuffle shuffle && !self.dialable.test(from)) {
-            return unlisted(shuffle).naming(self.dialable);
-        }
-        return message.naming(member -> member == self.id || self.dialable.test(member));
-    }
-
-    private static Shuffle unlisted(Shuffle shuffle) {
-        return new Shuffle(shuffle.wanted(), false, shuffle.entries(), shuffle.roots());
+        ViewMessage named = message.naming(member -> member == self.id || self.dialable.test(member));
+        return self.dialable.test(from) ? named : named.withoutRoom();
     }
 
     private void onPong(int from, Pong pong) {
@@ -225,15 +220,19 @@ final class HostedPartialPeer {
         peer = successor;
         peer.start();
         answerAsRoster();
+        takingOver = true;
         for (int member : inLinks) {
             peer.receive(member, new LinkOpen(false, NO_HEIGHT));
         }
+        takingOver = false;
     }
 
     /** Returns the problem of a newcomer with other settings that has found this peer's neighbours, or null. */
     @Nullable
     WiringProblem trial(PeerConfig next) {
-        int[] candidates = Arrays.stream(self.neighbours).filter(member -> peer.linkCost(member) >= 0).toArray();
+        int[] candidates = Arrays.stream(self.neighbours)
+                .filter(member -> peer.linkCost(member) >= 0)
+                .toArray();
         List<WiringProblem> posed = new ArrayList<>();
         Environment outputs = new Outputs() {
             @Override
@@ -262,8 +261,8 @@ final class HostedPartialPeer {
                 self.counters.rewirings += dialler.isIdle() ? 1 : 0;
                 self.counters.linksChanged++;
                 dialler.request(to, request);
-            } else if (message instanceof Shuffle shuffle && !self.dialable.test(self.id)) {
-                self.send(to, unlisted(shuffle));
+            } else if (message instanceof ViewMessage view && !self.dialable.test(self.id)) {
+                self.send(to, view.withoutRoom());
             } else if (message instanceof KeepAlive alive && oldLinks.contains(to)) {
                 self.send(to, new KeepAlive(true, alive.digest()));
             } else if (!(message instanceof LinkClose close && close.sendersLink() && dialler.withdraw(to))) {
@@ -309,6 +308,17 @@ final class HostedPartialPeer {
         @Override
         public boolean runsEveryPolicy() {
             return true;
+        }
+
+        @Override
+        public boolean countsFromStart() {
+            return false;
+        }
+
+        /** The in-links from before a change of policy stay, whatever the new limits are, until their owners close them. */
+        @Override
+        public boolean isFirstLink(int opener) {
+            return takingOver;
         }
 
         @Override

@@ -73,6 +73,18 @@ public sealed interface ViewMessage extends Message
         return this;
     }
 
+    /** Returns this message as a peer that accepts no links sends it. */
+    default ViewMessage withoutRoom() {
+        if (this instanceof Shuffle m) {
+            return new Shuffle(m.wanted, false, m.entries, m.roots);
+        } else if (this instanceof SurveyReply m) {
+            return new SurveyReply(m.sentMicros, m.wanted, m.links, false, m.descends, m.partners, m.costs, m.nearest);
+        } else if (this instanceof BriefReply m) {
+            return new BriefReply(m.sentMicros, m.wanted, m.links, false, m.descends, m.partners, m.vector);
+        }
+        return this;
+    }
+
     private static int[] only(int[] peers, IntPredicate kept) {
         return Arrays.stream(peers).filter(kept).toArray();
     }

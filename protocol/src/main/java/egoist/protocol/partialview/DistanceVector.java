@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * that has left is simply missing from the next generation.
  *
  * <p>All peers must start a generation at about the same time. Each peer therefore keeps a clock just for scheduling
- * generations, and sets it forward whenever a neighbour reports a later time.
+ * generations, and sets it forward whenever a neighbour reports a later time. On a real node, that clock starts at
+ * 0 and every new neighbour reports its own, so a new overlay gets its first vectors as early as a simulated one.
  *
  * <p>With the default settings, a generation is built in these steps:
  *
@@ -88,6 +89,11 @@ final class DistanceVector {
                 MIN_KEEP_ALIVES * self.config.partnership().keepAliveMicros());
         this.periodMicros = Math.max(self.config.rewiring().epochMicros(), least);
         this.buildMicros = Math.min(periodMicros / 2, MAX_BUILD_MICROS);
+        if (!self.environment.countsFromStart()) {
+            this.offsetMicros = -self.now();
+            // The first generation would be empty, and would displace the vector that a newcomer has derived.
+            this.nextMicros = periodMicros;
+        }
     }
 
     static long hash(long entry) {
@@ -279,7 +285,7 @@ final class DistanceVector {
     /** Sends a new neighbour what has been built so far. */
     void greet(int peer) {
         advance();
-        if (size > 0) {
+        if (size > 0 || !self.environment.countsFromStart()) {
             long[] entries = new long[size];
             Arrays.setAll(entries, i -> building[i] >>> 1);
             self.send(peer, new Distances(clock(), entries));

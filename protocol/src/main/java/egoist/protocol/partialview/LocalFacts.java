@@ -59,8 +59,8 @@ final class LocalFacts {
             int row = table.find(peers[id]);
             long linked = table.has(row, LINKED) ? linkedSince.getOrDefault(peers[id], self.now()) : self.now();
             long started = peers[id] < 0 ? 0 : self.now() - self.environment.uptimeMicros(peers[id]);
-            members[id] =
-                    new LinkFacts.Member(id, peers[id], Math.max(started, knownSince.getOrDefault(peers[id], linked)));
+            long key = peers[id] < 0 ? peers[id] : self.config.ring().place(peers[id]);
+            members[id] = new LinkFacts.Member(id, key, Math.max(started, knownSince.getOrDefault(peers[id], linked)));
             if (table.has(row, LINKED) || (peers[id] >= 0 && Arrays.binarySearch(expected, peers[id]) >= 0)) {
                 partners.add(new LinkFacts.Partner(
                         id,

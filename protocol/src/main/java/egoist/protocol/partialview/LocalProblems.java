@@ -118,7 +118,7 @@ final class LocalProblems {
                 .costs(overlay, costs)
                 .weights(weights)
                 .candidates(union(ids.ids(candidates)))
-                .ties(self.id)
+                .ties(self.config.ring().place(self.id))
                 .build(Wiring.of(ids.ids(current)), inquiry.seed, observed);
         if (talker != null) {
             return talker.round(problem, ids.peersWith(), needs);
@@ -200,7 +200,7 @@ final class LocalProblems {
         LinkFacts links = Objects.requireNonNull(facts).of(peers, requester);
         WiringProblem problem = ProblemBuilder.request(
                         0, self.config.degree(), PathAlgebra.ADDITIVE, links, current, self.random.nextLong(), memory)
-                .withTies(self.id);
+                .withTies(self.config.ring().place(self.id));
         int requesterId = requester < 0 ? requester : id.applyAsInt(requester);
         if (screens != null) {
             screens.pose(problem, requesterId, requester, peers);

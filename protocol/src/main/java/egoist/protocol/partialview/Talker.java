@@ -12,7 +12,6 @@ import egoist.protocol.policy.LinkFacts;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Observations;
 import egoist.protocol.policy.ProblemBuilder;
-import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.Decision;
 import egoist.protocol.policy.runtime.Mailbox;
@@ -53,7 +52,12 @@ final class Talker {
     /** The peers from letters that the next search will measure, newest first. */
     private int[] heard = PartialPeerContext.NO_PEERS;
 
-    Talker(PartialPeerContext self, NeighbourLinks table, @Nullable LocalFacts facts, GlobalIds globalIds, @Nullable PendingScreens screens) {
+    Talker(
+            PartialPeerContext self,
+            NeighbourLinks table,
+            @Nullable LocalFacts facts,
+            GlobalIds globalIds,
+            @Nullable PendingScreens screens) {
         this.screens = screens;
         this.self = self;
         this.table = table;
@@ -155,13 +159,7 @@ final class Talker {
                 PartialPeerContext.NO_PEERS, requester < 0 ? PartialPeerContext.NO_PEERS : new int[] {requester}));
         Wiring open = table.wiring(NeighbourLinks.OPEN);
         WiringProblem problem = ProblemBuilder.request(
-                        self.id,
-                        self.config.degree(),
-                        PathAlgebra.ADDITIVE,
-                        links,
-                        open,
-                        self.random.nextLong(),
-                        memory);
+                self.id, self.config.degree(), PathAlgebra.ADDITIVE, links, open, self.random.nextLong(), memory);
         if (screens != null) {
             screens.pose(problem, requester, requester, null);
             return PartialPeerContext.NO_PEERS;

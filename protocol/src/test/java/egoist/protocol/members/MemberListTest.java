@@ -57,7 +57,8 @@ class MemberListTest {
 
     @Test
     void theOverlayOutlivesItsFirstMembersAndAnyMemberIntroduces() {
-        MemberWorld world = new MemberWorld(21, 5, recipe(BOUNDED)).joinWithin(20, 10).run(60);
+        MemberWorld world =
+                new MemberWorld(21, 5, recipe(BOUNDED)).joinWithin(20, 10).run(60);
         IntStream.range(0, 3).forEach(world::crash);
         world.secondsUntilListsAreRight(1, 40);
         world.join(20);
@@ -141,10 +142,12 @@ class MemberListTest {
         world.run(1);
         assertEquals(PeerStatus.Phase.LEAVING, leaver.status().phase());
         assertTrue(leaver.carrying().size() > 0);
-        Arrays.stream(world.present()).forEach(id -> assertEquals(Leaving.DRAINS, entry(world, id, 3).leaving()));
+        Arrays.stream(world.present())
+                .forEach(id -> assertEquals(Leaving.DRAINS, entry(world, id, 3).leaving()));
         world.run(5);
         assertTrue(leaver.gone());
-        Arrays.stream(world.present()).forEach(id -> assertTrue(entry(world, id, 3).departed()));
+        Arrays.stream(world.present())
+                .forEach(id -> assertTrue(entry(world, id, 3).departed()));
         assertEquals(0, world.run(60).deaths());
     }
 
@@ -173,7 +176,8 @@ class MemberListTest {
 
     @Test
     void formerMembersAreForgottenAndTheirIdsServeOthers() {
-        MemberWorld world = new MemberWorld(10, 13, recipe("bitcoin").with("refresh", "20s").with("expiry", "60s"));
+        MemberWorld world =
+                new MemberWorld(10, 13, recipe("bitcoin").with("refresh", "20s").with("expiry", "60s"));
         world.joinWithin(10, 5).run(30);
         for (int round = 0; round < 6; round++) {
             int id = 4 + round % 3;
@@ -183,7 +187,8 @@ class MemberListTest {
                 world.peer(id).leave(false);
             }
             world.run(160);
-            Arrays.stream(world.present()).forEach(other -> assertEquals(9, world.peer(other).status().announced()));
+            Arrays.stream(world.present())
+                    .forEach(other -> assertEquals(9, world.peer(other).status().announced()));
             world.reuse(id);
             world.join(id);
             world.secondsUntilListsAreRight(1, 5);
@@ -193,16 +198,20 @@ class MemberListTest {
     @Test
     void formerMembersNeverOutnumberTheirAllowanceForLong() {
         int ids = 3 * MemberList.FORMER_ALLOWANCE;
-        MemberWorld world = new MemberWorld(ids, 14, recipe("bitcoin")).joinWithin(3, 1).run(5);
+        MemberWorld world =
+                new MemberWorld(ids, 14, recipe("bitcoin")).joinWithin(3, 1).run(5);
         IntStream.range(3, ids).forEach(id -> world.peer(0).receive(1, Announcement.departure(id, 1, 1)));
         assertEquals(ids, world.peer(0).status().announced());
-        assertEquals(3 + MemberList.FORMER_ALLOWANCE, world.run(60).peer(0).status().announced());
+        assertEquals(
+                3 + MemberList.FORMER_ALLOWANCE, world.run(60).peer(0).status().announced());
     }
 
     @Test
     void aNewcomerDownloadsALongListOnceAndOffersItToNobody() {
         int members = 200;
-        MemberWorld world = new MemberWorld(members + 1, 15, recipe("bitcoin")).joinWithin(members, 10).run(20);
+        MemberWorld world = new MemberWorld(members + 1, 15, recipe("bitcoin"))
+                .joinWithin(members, 10)
+                .run(20);
         List<Message> sent = new ArrayList<>();
         world.listener = (from, to, message) -> {
             if (from == members) {
@@ -211,8 +220,13 @@ class MemberListTest {
         };
         world.join(members);
         world.secondsUntilListsAreRight(1, 6);
-        int requested = sent.stream().mapToInt(one -> one instanceof ListMessage.Request r ? r.keys().length : 0).sum();
-        int offered = sent.stream().mapToInt(one -> one instanceof ListMessage.Offer o ? o.versions().size() : 0).sum();
+        int requested = sent.stream()
+                .mapToInt(one -> one instanceof ListMessage.Request r ? r.keys().length : 0)
+                .sum();
+        int offered = sent.stream()
+                .mapToInt(
+                        one -> one instanceof ListMessage.Offer o ? o.versions().size() : 0)
+                .sum();
         assertEquals(members, requested);
         assertTrue(offered < 3 * members, "offered " + offered);
     }

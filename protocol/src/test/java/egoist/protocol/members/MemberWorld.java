@@ -105,7 +105,9 @@ final class MemberWorld {
 
     /** Returns a world whose members have joined, and have had a minute to settle. */
     static MemberWorld of(String policy, int members, long seed) {
-        return new MemberWorld(members, seed, recipe(policy)).joinWithin(members, 10).run(70);
+        return new MemberWorld(members, seed, recipe(policy))
+                .joinWithin(members, 10)
+                .run(70);
     }
 
     /** Lets the first members join at even intervals. */
@@ -141,7 +143,8 @@ final class MemberWorld {
     /** Lets each member stay and be absent for exponential times. */
     void churn(int id, double sessionSeconds, double absenceSeconds, double crashes, long untilMicros) {
         boolean present = isPresent(id);
-        long wait = (long) (-StrictMath.log(1 - random.nextDouble()) * (present ? sessionSeconds : absenceSeconds) * SECOND);
+        long wait = (long)
+                (-StrictMath.log(1 - random.nextDouble()) * (present ? sessionSeconds : absenceSeconds) * SECOND);
         // An absence outlasts the draining.
         long micros = wait + (present ? 0 : 4 * SECOND);
         if (now + micros < untilMicros) {
@@ -185,13 +188,17 @@ final class MemberWorld {
         return Arrays.stream(present)
                 .filter(id -> !Arrays.equals(
                         peer(id).status().members(),
-                        Arrays.stream(present).filter(other -> !cut.separates(id, other)).toArray()))
+                        Arrays.stream(present)
+                                .filter(other -> !cut.separates(id, other))
+                                .toArray()))
                 .toArray();
     }
 
     /** Returns how often any running member has counted another as failed. */
     long deaths() {
-        return Arrays.stream(present()).mapToLong(id -> peer(id).status().counts().deaths()).sum();
+        return Arrays.stream(present())
+                .mapToLong(id -> peer(id).status().counts().deaths())
+                .sum();
     }
 
     void after(long micros, Runnable action) {
@@ -395,7 +402,8 @@ final class MemberWorld {
 
         @Override
         public boolean screen(WiringProblem problem, int requester) {
-            Wiring closed = Wiring.of(Objects.requireNonNull(config.policy().inLinkRule()).close(problem, requester));
+            Wiring closed = Wiring.of(
+                    Objects.requireNonNull(config.policy().inLinkRule()).close(problem, requester));
             later(policyMicros, () -> peer.screened(requester, closed));
             return true;
         }
