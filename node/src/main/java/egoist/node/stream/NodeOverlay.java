@@ -272,8 +272,8 @@ final class NodeOverlay implements Overlay {
 
     @Override
     public DialFailure refusedForShare(EntryStream.Request request, GlobalId relay) {
-        String text =
-                registry.limits().share(request.exit(), request.service(), "limits.relayed of " + context.label(relay));
+        String text = registry.limits()
+                .share(context.self(), request.exit(), request.service(), "limits.relayed of " + context.label(relay));
         return new DialFailure(DialFailure.Kind.REJECTED, HopRefused.Reason.BUSY, text, relay);
     }
 

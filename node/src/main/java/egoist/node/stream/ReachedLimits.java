@@ -28,10 +28,10 @@ final class ReachedLimits {
         reachedNanos.put(text, context.hops().nanos());
     }
 
-    /** Records that a service's new streams are refused, so that others keep room within a limit. Returns the text. */
-    String share(GlobalId exit, int service, String limit) {
-        String text = "port " + service + " of " + context.label(exit) + " has too many connections, so the rest of "
-                + limit + " is kept for other services";
+    /** Records that a member's new streams to a service are refused, so that others keep room. Returns the text. */
+    String share(GlobalId client, GlobalId exit, int service, String limit) {
+        String text = "port " + service + " of " + context.label(exit) + " has too many connections from "
+                + context.label(client) + ", so the rest of " + limit + " is kept for other services and members";
         reached(text);
         return text;
     }

@@ -182,7 +182,7 @@ final class StreamRegistry {
     /**
      * Registers a new stream.
      *
-     * @throws StreamFailure if the limit on streams, or the service's share of it, is reached
+     * @throws StreamFailure if the limit on streams, or the {@link ServiceShare} of it, is reached
      */
     synchronized Line begin(Role role, GlobalId peer, int service, String from) throws StreamFailure {
         int used = open.size();
@@ -194,14 +194,22 @@ final class StreamRegistry {
         }
         Line line = new Line(number(), role, peer, service, from);
         // The first test saves looking at the streams.
-        if (!ServiceShare.admits(used, used, maxStreams())
-                && !ServiceShare.admits(open.stream().filter(line::hasServiceOf).count(), used, maxStreams())) {
+        if (!ServiceShare.admits(used, used, maxStreams()) && !hasShareLeft(line, used)) {
+            GlobalId client = role == Role.EXIT ? peer : context.self();
             GlobalId exit = role == Role.EXIT ? context.self() : peer;
             throw new StreamFailure(
-                    StreamFailure.Reason.BUSY, limits.share(exit, service, "limits.streams of " + context.selfName()));
+                    StreamFailure.Reason.BUSY,
+                    limits.share(client, exit, service, "limits.streams of " + context.selfName()));
         }
         open.add(line);
         return line;
+    }
+
+    private boolean hasShareLeft(Line line, int used) {
+        List<Line> ofService = open.stream().filter(line::hasServiceOf).toList();
+        long ofMember =
+                ofService.stream().filter(one -> one.peer.equals(line.peer)).count();
+        return ServiceShare.admitsMember(ofMember, ofService.size(), used, maxStreams());
     }
 
     void end(Line line) {

@@ -9,6 +9,9 @@ package egoist.node.stream.tcp;
  * can thus occupy about eight ninths of all places, and a second one eight ninths of the rest. This is the dynamic
  * threshold algorithm of Choudhury and Hahne, by which a relay also shares its connections among its clients.
  *
+ * <p>The node that exposes a service applies the rule to each member's connections separately, so that one member's pool
+ * leaves room for the other members.
+ *
  * <p>A relay cannot apply the rule to services, because it does not see which service a connection leads to. It
  * therefore announces its limit, the setting {@code limits.relayed}, and each client's node applies the rule to its own
  * share of that limit.
@@ -28,6 +31,19 @@ public final class ServiceShare {
     public static boolean admits(long own, int used, int limit) {
         // Under a limit of at most eight, the first condition alone would leave no place.
         return own < PER_FREE_PLACE * ((long) limit - used) && (own == 0 || own + 1 < limit);
+    }
+
+    /**
+     * Returns whether a member may have another connection to a service that other members use too. The shares of a few
+     * members would add up to all places if the service hangs, so the last places are only for members without a
+     * connection to it.
+     *
+     * @param ofMember the member's connections to the service
+     * @param ofService all members' connections to the service
+     */
+    public static boolean admitsMember(long ofMember, long ofService, int used, int limit) {
+        return admits(ofMember, used, limit)
+                && (ofMember == 0 || ofService < PER_FREE_PLACE * PER_FREE_PLACE * ((long) limit - used));
     }
 
     /** Returns how many connections a relay with this limit grants to its only client. */

@@ -118,6 +118,24 @@ class ServiceShareTest {
         }
     }
 
+    @Test
+    void thePoolsOfTenMembersLeaveEachAConnectionAndRoomForAnotherService() {
+        int limit = 1024;
+        for (int seed = 0; seed < 100; seed++) {
+            Random random = new Random(seed);
+            int[] pools = new int[10];
+            int used = 0;
+            for (int member = 0; member < pools.length; member++) {
+                int wanted = 1 + random.nextInt(2 * limit);
+                for (; pools[member] < wanted && ServiceShare.admitsMember(pools[member], used, used, limit); used++) {
+                    pools[member]++;
+                }
+                assertTrue(pools[member] > 0, "seed " + seed);
+            }
+            assertTrue(ServiceShare.admitsMember(0, 0, used, limit), "seed " + seed);
+        }
+    }
+
     /** A relay refuses a client that has eight times as many connections as there are free places. */
     @Test
     void aClientKnowsItsShareOfARelay() {
