@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -25,6 +26,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -56,6 +58,50 @@ class LibrariesIT {
             }
         }
         """;
+
+    private static final String WITH_LIBRARIES = """
+        import egoist.protocol.overlay.*;
+        import egoist.protocol.policy.*;
+
+        public record Keys() implements WiringPolicy {
+            public Keys {
+                %s
+                for (Class<?> type : new Class<?>[] {%s}) {
+                    if (type.getClassLoader() != Keys.class.getClassLoader()) {
+                        throw new IllegalStateException(type + " is the node's");
+                    }
+                }
+                OverlayGraphView.class.asSubclass(org.jgrapht.Graph.class);
+            }
+
+            public Wiring choose(WiringProblem problem) {
+                return problem.current();
+            }
+        }
+        """;
+
+    private static final String LISTED_JARS =
+            "(bc(prov|pkix|util)|commons-(text|lang3)|micrometer|prometheus|netty|sqlite|jgrapht|slf4j).*\\.jar";
+
+    /** For each trimmed library, a statement that goes beyond the parts that the node uses. */
+    private static final List<String> BEYOND_THE_NODES_PARTS = List.of(
+            "org.bouncycastle.asn1.x9.ECNamedCurveTable.getByName(\"secp256k1\").getG()",
+            "new org.bouncycastle.jce.provider.BouncyCastleProvider()",
+            "new org.apache.commons.text.similarity.CosineDistance().apply(\"a b\", \"a c\")",
+            "new io.netty.bootstrap.Bootstrap().channel(io.netty.channel.local.LocalChannel.class)",
+            "new io.netty.channel.embedded.EmbeddedChannel().close()",
+            "new io.micrometer.core.instrument.binder.db.DatabaseTableMetrics(null, \"a\", \"b\", null)",
+            "org.sqlite.SQLiteJDBCLoader.getVersion()");
+
+    /** One class of each of those libraries, which must come from the policy's own jars. */
+    private static final List<String> TRIMMED = List.of(
+            "org.bouncycastle.asn1.ASN1Object",
+            "org.bouncycastle.cert.X509CertificateHolder",
+            "org.apache.commons.text.similarity.LevenshteinDistance",
+            "io.micrometer.core.instrument.Tag",
+            "io.prometheus.metrics.model.snapshots.Labels",
+            "io.netty.buffer.ByteBuf",
+            "org.sqlite.SQLiteConfig");
 
     private static Installation installed;
 
@@ -101,6 +147,23 @@ class LibrariesIT {
         }
         assertTrue(reached.contains("org/bouncycastle/math/ec/rfc8032/Ed25519.class"), "no reference was followed");
         assertEquals(Set.of(), missing, "classes that the filters in node/pom.xml must keep");
+    }
+
+    /** The policy also brings JGraphT, whose graphs it must still be able to exchange with Egoist. */
+    @Test
+    void aPolicyOnANodeGetsTheWholeLibrariesThatItLists() throws Exception {
+        String jars = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(jar -> Path.of(jar).getFileName().toString().matches(LISTED_JARS))
+                .collect(Collectors.joining("', '", "['", "']"));
+        String uses = BEYOND_THE_NODES_PARTS.stream().collect(Collectors.joining(";\n", "", ";"));
+        String classes = TRIMMED.stream().collect(Collectors.joining(".class, ", "", ".class"));
+        Files.writeString(folder.resolve("Keys.java"), WITH_LIBRARIES.formatted(uses, classes));
+        Files.writeString(folder.resolve("overlay.key"), "a key that only this test knows, and that is long enough");
+        Files.writeString(
+                folder.resolve("node.yaml"),
+                "{name: server, security: {overlay-key-file: overlay.key}, policy: {policy: Keys.java, jars: " + jars
+                        + "}}");
+        installed.egoist(folder, "node", "config", "check");
     }
 
     @Test

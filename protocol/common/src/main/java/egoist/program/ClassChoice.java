@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the class to use in a Java source file or jar that a user supplies, for example as a neighbour selection
@@ -23,8 +24,14 @@ import java.util.stream.Collectors;
 final class ClassChoice {
     private ClassChoice() {}
 
-    /** Loads the classes of one source file, and those of jars. */
+    /**
+     * Loads the classes of one source file, and those of jars. They take precedence over Egoist's own libraries, which
+     * may have another version, or only the parts that Egoist uses.
+     */
     private static final class Loader extends URLClassLoader {
+        /** Egoist exchanges objects of these packages with a program, or shares its log, so both need the same classes. */
+        private static final List<String> SHARED = List.of("egoist.", "org.jgrapht.", "org.jheaps.", "org.slf4j.");
+
         private final Map<String, byte[]> classes;
 
         Loader(Map<String, byte[]> classes, List<Path> jars, ClassLoader parent) {
@@ -42,6 +49,29 @@ final class ClassChoice {
                 }
             }
             return urls;
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (!isOwn(name.replace('.', '/') + ".class")) {
+                return super.loadClass(name, resolve);
+            }
+            synchronized (getClassLoadingLock(name)) {
+                Class<?> loaded = findLoadedClass(name);
+                return loaded != null ? loaded : findClass(name);
+            }
+        }
+
+        @Override
+        public @Nullable URL getResource(String path) {
+            return isOwn(path) ? findResource(path) : super.getResource(path);
+        }
+
+        /** Returns whether a file comes from the jars. Old ones may hold copies of the JDK's classes, which do not count. */
+        private boolean isOwn(String path) {
+            return SHARED.stream().noneMatch(path.replace('/', '.')::startsWith)
+                    && findResource(path) != null
+                    && getPlatformClassLoader().getResource(path) == null;
         }
 
         @Override
