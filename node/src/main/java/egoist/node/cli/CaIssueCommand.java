@@ -90,6 +90,7 @@ final class CaIssueCommand implements Callable<Integer> {
                 changes.watch(folder.files());
                 changes.watch(files.passwordFile(), files.keyStore(), directory.resolve("ca.crt"));
                 identity = folder.issue(name, Replacement.term(folder, name, CaCreateCommand.term(days), err));
+                Replacement.requireNoLongerTerm(folder, identity.certificate());
                 identity.store(files.keyStore(), files.password(null));
                 authority.writeCertificate(directory.resolve("ca.crt"));
                 changes.keep();

@@ -11,6 +11,7 @@ import egoist.node.files.FileChanges;
 import egoist.node.fleet.Invitation;
 import egoist.node.fleet.KeyFiles;
 import egoist.node.fleet.LocalAuthority;
+import egoist.node.fleet.Replacement;
 import egoist.node.identity.AuthorityFolder;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.CertificateFiles;
@@ -20,7 +21,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -135,13 +135,10 @@ final class CaRenewCommand implements Callable<Integer> {
         changes.watch(trusted, files.keyStore());
         Identity renewed = folder.renew(
                 CertificateFiles.identity(files.keyStore(), files.passwordFile()), CaCreateCommand.term(days));
+        Replacement.requireNoLongerTerm(folder, renewed.certificate());
         authority.addCertificate(trusted);
         renewed.store(files.keyStore(), Secrets.password(files.passwordFile()));
-        report(
-                authority,
-                folder,
-                renewed.certificate(),
-                files.keyStore() + " and " + trusted + " to the node's directory");
+        report(authority, renewed.certificate(), files.keyStore() + " and " + trusted + " to the node's directory");
     }
 
     private void renewPublicKey(CertificateAuthority authority, AuthorityFolder folder, FileChanges changes)
@@ -153,10 +150,11 @@ final class CaRenewCommand implements Callable<Integer> {
                 ? recordedKey(folder)
                 : CertificateAuthority.publicKey(HexFormat.of().parseHex(publicKey));
         X509Certificate renewed = folder.renew(name, key, CaCreateCommand.term(days));
+        Replacement.requireNoLongerTerm(folder, renewed);
         Path file = authorityDirectory.resolveSibling(name + "." + CertificateFiles.RENEWED);
         changes.watch(file);
         DurableFiles.write(file, CertificateAuthority.pem(List.of(renewed)), DurableFiles.Readers.EVERYONE);
-        report(authority, folder, renewed, file + " into the node's data directory as " + CertificateFiles.RENEWED);
+        report(authority, renewed, file + " into the node's data directory as " + CertificateFiles.RENEWED);
     }
 
     private PublicKey recordedKey(AuthorityFolder folder) {
@@ -183,28 +181,15 @@ final class CaRenewCommand implements Callable<Integer> {
         return keys.isEmpty() ? known.get(0).getPublicKey() : keys.get(0);
     }
 
-    private void report(CertificateAuthority authority, AuthorityFolder folder, X509Certificate renewed, String copy) {
+    private void report(CertificateAuthority authority, X509Certificate renewed, String copy) {
         CaCreateCommand.noteExpiry(
                 authority, renewed.getNotAfter().toInstant(), spec.commandLine().getErr());
-        Instant end = authority.expiry(renewed);
-        String options = AuthorityOptions.arguments(
-                authorityDirectory.equals(Path.of("ca")) ? null : authorityDirectory, authorityPasswordFile);
-        // Only the member could put a shorter certificate into effect, so the longest one counts.
-        String term = folder.certificates(name).stream()
-                .filter(one -> one.getPublicKey().equals(renewed.getPublicKey()) && !folder.isRevoked(one))
-                .map(authority::expiry)
-                .filter(end::isBefore)
-                .max(Instant::compareTo)
-                .map(last ->
-                        "admitted until " + last + " by its earlier certificate. A renewal cannot shorten that; to end"
-                                + " its access sooner, run 'egoist node remove " + name + options
-                                + "'. The new certificate ends at " + end)
-                .orElse("valid until " + end);
         spec.commandLine()
                 .getOut()
                 .println(
                         "renewed " + (CertificateAuthority.isRenewable(renewed) ? "node " : "guest ") + name + ", id "
-                                + Identity.idIn(renewed) + ", " + term + "; copy " + copy
+                                + Identity.idIn(renewed) + ", valid until " + authority.expiry(renewed) + "; copy "
+                                + copy
                                 + ": the node needs no restart. An expired node fetches it by itself from the node that has the authority");
     }
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which identity a machine has after {@code egoist node join}. A machine that is a member under the token's
- * name keeps its key, and with it its stored messages. Any other machine gets the identity that the token grants.
+ * name keeps its key, and with it its stored messages, unless the token shortens its term. Any other machine gets the identity that the token grants.
  */
 public final class Enrolment {
     private final NodeSetup setup;
@@ -98,7 +98,7 @@ public final class Enrolment {
             if (choice == Choice.KEEP) {
                 throw new UserError(
                         ExitCodes.ERROR,
-                        "this machine is not a member under the name " + ticket.name() + ": omit --identity keep");
+                        "this machine cannot keep an identity as " + ticket.name() + ": omit --identity keep");
             }
         }
         requireDeliveredMessages();
@@ -109,7 +109,7 @@ public final class Enrolment {
         return member;
     }
 
-    /** Has the authority spend the token, and returns this machine's identity; empty if it is no longer a member. */
+    /** Has the authority spend the token, and returns this machine's identity; empty if it needs a new one. */
     private Optional<Identity> keep(
             Invitation.OneOff token, Identity stored, X509Certificate own, JoinKey.Authority authority)
             throws IOException, GeneralSecurityException, InterruptedException {
@@ -117,7 +117,12 @@ public final class Enrolment {
         Redemption answer = authority.ask(
                 JoinRequest.signToKeep(token.issued().identity(), stored, own, planned.overlay()), () -> {});
         if (answer.getOutcome() == Redemption.Outcome.NOT_A_MEMBER) {
-            err.println("this machine was removed, or another one has joined as " + stored.name());
+            Instant guestUntil = ticket.terms().guestUntil();
+            err.println(
+                    guestUntil != null && guestUntil.isBefore(own.getNotAfter().toInstant())
+                            ? "the token shortens the term of " + stored.name()
+                                    + ", so this machine needs a new identity"
+                            : "this machine was removed, or another one has joined as " + stored.name());
             return Optional.empty();
         }
         if (answer.getOutcome() != Redemption.Outcome.KEPT) {

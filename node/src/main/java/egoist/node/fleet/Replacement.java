@@ -1,5 +1,6 @@
 package egoist.node.fleet;
 
+import egoist.cli.ExitCodes;
 import egoist.cli.Terminal;
 import egoist.cli.UserError;
 import egoist.io.FileTrouble;
@@ -20,6 +21,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -56,11 +58,16 @@ public record Replacement(
         Identity token = folder.invite(name, term(folder, name, term, err), issuer);
         folder.publish();
         if (!holders.isEmpty()) {
+            Instant guestUntil =
+                    Ticket.in(token.certificate()).orElseThrow().terms().guestUntil();
+            String effect =
+                    guestUntil != null && folder.admittedAfter(name, guestUntil).isPresent()
+                            ? "Its shorter term begins only when a machine joins with this token, and gets a new identity. Then the earlier "
+                            : "If it joins with this token, it keeps its identity. If another machine does, ";
             Terminal.say(
                     err,
-                    "note: " + name + " is a member already (" + text(holders)
-                            + "). If it joins with this token, it keeps its identity. If another machine does, "
-                            + name + " is removed, and messages that only it holds are lost");
+                    "note: " + name + " is a member already (" + text(holders) + "). " + effect + name
+                            + " is removed, and messages that only it holds are lost");
         }
         return new Replacement(local, token, List.of(), folder.list(), false, folder.revoked());
     }
@@ -119,6 +126,20 @@ public record Replacement(
                 "note: " + name + " is a guest, and stays one for a year. --days sets another term; for a permanent"
                         + " member, first run 'egoist node remove " + name + "'");
         return CertificateAuthority.DEFAULT_VALIDITY;
+    }
+
+    /** Refuses a guest's new certificate if an earlier one for its name would outlast it, which only a removal prevents. */
+    public static void requireNoLongerTerm(AuthorityFolder folder, X509Certificate certificate) {
+        String name = Identity.nameIn(certificate);
+        Optional<Instant> later =
+                folder.admittedAfter(name, certificate.getNotAfter().toInstant());
+        if (later.isPresent() && !CertificateAuthority.isRenewable(certificate)) {
+            throw new UserError(
+                    ExitCodes.ERROR,
+                    "an earlier certificate admits " + name + " until " + later.get()
+                            + ", and a new one cannot shorten that. Give more --days, or replace the member with"
+                            + " 'egoist node invite --for " + name + " --days DAYS' and 'join'");
+        }
     }
 
     /** Returns when the invited member's first certificate ends. */

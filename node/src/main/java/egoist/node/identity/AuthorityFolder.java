@@ -105,6 +105,7 @@ public final class AuthorityFolder implements Closeable {
             opened.read();
             if (Files.exists(folder.resolve(INVITED))) {
                 opened.tickets.addAll(CertificateAuthority.readCertificates(folder.resolve(INVITED)));
+                opened.tickets.removeIf(opened::isMarker); // version 0.18 has listed them here
             }
             opened.ended.read(folder);
             return opened;
@@ -206,12 +207,23 @@ public final class AuthorityFolder implements Closeable {
     /** Ends the tickets for a name, and revokes nobody. Returns how many unused ones were on record. */
     public int withdraw(String name) throws GeneralSecurityException, IOException {
         int count = withdraw(name, ticket -> true);
-        // A folder from a backup lacks some tickets. Spending a new one, whose key nobody gets, ends those too.
-        if (!cutoff(name).isAfter(clock.instant())) {
-            ended.spend(
-                    invite(name, null, Identity.idIn(authority.certificate())).certificate(), folder);
-        }
+        mark(name, cutoff(name));
         return count;
+    }
+
+    /**
+     * Ends the tickets for a name that begin up to a time, also those that a folder from a backup lacks. It spends a
+     * <em>marker</em> for that: a ticket whose key nobody gets, and which no node would redeem.
+     */
+    private void mark(String name, Instant time) throws GeneralSecurityException, IOException {
+        Ticket.Terms terms = new Ticket.Terms(Identity.idIn(authority.certificate()), false, null);
+        ended.spend(authority.invite(name, time, time, terms).certificate(), folder);
+    }
+
+    private boolean isMarker(X509Certificate ticket) {
+        return Ticket.in(ticket)
+                .filter(one -> one.terms().issuer().equals(Identity.idIn(authority.certificate())))
+                .isPresent();
     }
 
     @CanIgnoreReturnValue
@@ -250,6 +262,15 @@ public final class AuthorityFolder implements Closeable {
                 .filter(one -> !isRevoked(one))
                 .map(Identity::idIn)
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns until when an unrevoked certificate admits a name, if that is later than the end of a new term. */
+    public Optional<Instant> admittedAfter(String name, Instant end) {
+        return certificates(name).stream()
+                .filter(one -> !isRevoked(one))
+                .map(authority::expiry)
+                .filter(end::isBefore)
+                .max(Comparator.naturalOrder());
     }
 
     private boolean hasExpired(X509Certificate certificate) {
@@ -319,6 +340,12 @@ public final class AuthorityFolder implements Closeable {
             throw new IOException("a certificate or token for " + name + " begins at " + start
                     + ", which is ahead of this machine's clock. Set the clock or, if it was ahead at an invitation, run 'egoist node invite --withdraw "
                     + name + "'");
+        }
+        X509Certificate spent = ended.spent(name);
+        if (spent != null && isMarker(spent) && isAhead(spent)) { // from a fast clock; it would end the new ticket too
+            ended.withdraw(List.of(spent), folder);
+            mark(name, start);
+            start = start.plusSeconds(1);
         }
         Duration validity = term == null || term.compareTo(Ticket.VALIDITY) > 0 ? Ticket.VALIDITY : term;
         Ticket.Terms terms = new Ticket.Terms(issuer, mayBeHeld(name), term == null ? null : end(term));
@@ -456,12 +483,12 @@ public final class AuthorityFolder implements Closeable {
 
     /**
      * Returns a time after the start of every certificate and ticket for a name, even if the clock has been set back
-     * since. Withdrawn tickets that have not begun are left out.
+     * since. Withdrawn tickets and markers that have not begun are left out.
      */
     private Instant cutoff(String name) {
         Instant newest = clock.instant().minus(CertificateAuthority.BACKDATED).truncatedTo(ChronoUnit.SECONDS);
-        Stream<X509Certificate> invited =
-                tickets(name).stream().filter(one -> !isAhead(one) || !ended.isWithdrawn(one));
+        Stream<X509Certificate> invited = Stream.concat(tickets(name).stream(), Stream.ofNullable(ended.spent(name)))
+                .filter(one -> !isAhead(one) || !(ended.isWithdrawn(one) || isMarker(one)));
         for (X509Certificate one :
                 Stream.concat(certificates(name).stream(), invited).toList()) {
             newest = later(newest, one.getNotBefore().toInstant());

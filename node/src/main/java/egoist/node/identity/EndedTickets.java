@@ -1,5 +1,6 @@
 package egoist.node.identity;
 
+import egoist.node.address.NameMatching;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,12 @@ final class EndedTickets {
 
     boolean isWithdrawn(X509Certificate ticket) {
         return withdrawn.contains(ticket);
+    }
+
+    /** Returns the latest spent ticket for a name in any spelling, or null. */
+    @Nullable
+    X509Certificate spent(String name) {
+        return spent.get(NameMatching.key(name));
     }
 
     /** Returns the spent ticket that ends a ticket, which is that ticket or a later one for its name; or null. */

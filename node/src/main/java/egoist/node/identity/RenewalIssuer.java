@@ -106,6 +106,7 @@ public final class RenewalIssuer {
         }
         signer.requireValid(clock.instant());
         try (AuthorityFolder records = records(signer, List.of(old))) {
+            records.learn(all(), List.of()); // a token may have made the member a guest
             if (records.isRevoked(old) || records.isGuest(old.getPublicKey())) {
                 return null;
             }
@@ -128,7 +129,8 @@ public final class RenewalIssuer {
     /**
      * Answers a request to join. The certificate and the revocation of the name's earlier holders are written to disk
      * before the reply is built. After a crash at any step, the same request therefore completes the work, and another
-     * key is refused. A member that asks to keep its key spends the ticket, and nobody is revoked.
+     * key is refused. A member that asks to keep its key spends the ticket, and nobody is revoked. If its
+     * certificates would outlast the ticket's term, it must join with a new key instead, which revokes them.
      *
      * @param seen the certificates of the known members, which show used tickets if the record was restored from a
      *     backup
@@ -169,9 +171,15 @@ public final class RenewalIssuer {
                 if (refusal != null) {
                     return request.answer(expired ? refusal : Outcome.KEPT);
                 }
+                Instant guestUntil = ticket.terms().guestUntil();
+                records.learn(Stream.concat(Stream.of(held), unsaved.stream()).toList(), List.of());
+                if (issued == null
+                        && guestUntil != null
+                        && records.admittedAfter(ticket.name(), guestUntil).isPresent()) {
+                    return request.answer(Outcome.NOT_A_MEMBER);
+                }
                 // A permanent member needs no certificate, so a script that repeats this adds nothing to the records.
-                boolean newTerm =
-                        expired || ticket.terms().guestUntil() != null || !CertificateAuthority.isRenewable(held);
+                boolean newTerm = expired || guestUntil != null || !CertificateAuthority.isRenewable(held);
                 issued = issued == null && newTerm ? issue(request, signer) : issued;
                 ended.spend(ticket.certificate(), dataDirectory);
                 return issued == null ? request.answer(Outcome.KEPT) : request.admit(issued);

@@ -55,7 +55,7 @@ class CaRenewCommandTest {
         String before = Files.readString(directory.resolve("n1/ca.crt"));
 
         CommandRun renewed = good(
-                CommandRun.of("ca", "renew", "--ca", in("next"), "--name", "n1", "--out", in("n1"), "--days", "9"));
+                CommandRun.of("ca", "renew", "--ca", in("next"), "--name", "n1", "--out", in("n1"), "--days", "400"));
         assertTrue(renewed.out().contains(show), renewed.out());
         assertEquals(password, Files.readString(directory.resolve("n1/n1.password")));
         String both = Files.readString(directory.resolve("n1/ca.crt"));
@@ -122,7 +122,7 @@ class CaRenewCommandTest {
     @Test
     void aGuestStaysAGuestThroughEveryCommand() throws Exception {
         node("invite", "--for=laptop", "--lasting");
-        good(renew("ca", "laptop", "--days=7"));
+        good(renew("ca", "laptop", "--days=365"));
         assertTrue(good(renew("ca", "laptop")).out().startsWith("renewed guest"));
         good(CommandRun.of("ca", "create", "--overlay=egoist", "--out=" + in("next")));
         CommandRun successor = good(renew("next", "laptop"));
@@ -137,14 +137,18 @@ class CaRenewCommandTest {
     }
 
     @Test
-    void aShorterTermIsNotReportedAsTheEndOfAccess() throws Exception {
+    void aTermThatAnEarlierCertificateWouldOutlastIsRefused() throws Exception {
         node("invite", "--for=guest", "--lasting", "--days=30");
         List<X509Certificate> issued = CertificateAuthority.readCertificates(directory.resolve("ca/issued.crt"));
         String first = issued.get(issued.size() - 1).getNotAfter().toInstant().toString();
-        String shorter = good(renew("ca", "guest", "--days=1")).out();
-        assertTrue(shorter.contains("admitted until " + first) && shorter.contains("node remove guest"), shorter);
+        for (CommandRun shorter : List.of(
+                renew("ca", "guest", "--days=1"),
+                CommandRun.of("ca", "issue", "--ca=" + in("ca"), "--name=guest", "--out=" + in("copy"), "--days=1"))) {
+            assertTrue(shorter.code() == 1 && shorter.err().contains(first), shorter::toString);
+        }
+        assertEquals(issued, CertificateAuthority.readCertificates(directory.resolve("ca/issued.crt")));
         String longer = good(renew("ca", "guest", "--days=31")).out();
-        assertTrue(longer.contains("valid until") && !longer.contains("remove"), longer);
+        assertTrue(longer.contains("valid until"), longer);
     }
 
     @Test

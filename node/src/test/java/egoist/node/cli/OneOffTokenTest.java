@@ -217,6 +217,19 @@ class OneOffTokenTest extends InvitingMachines {
     }
 
     @Test
+    void aShorterTermTakesANewIdentity() throws Exception {
+        String first = invite("server", "--name=server", "--for=laptop");
+        start("server");
+        join("a", first);
+        GlobalId id = id("a");
+        String shorter = invite("server", "--for=laptop", "--days=1");
+        assertRefused(run("join", "a", shorter, "--identity=keep"), "shortens the term");
+        assertEquals(id, id("a"));
+        join("a", shorter);
+        assertNotEquals(id, id("a"));
+    }
+
+    @Test
     void aReplacedMemberGivesUpUndeliveredMessagesOnlyOnRequest() throws Exception {
         String first = invite("server", "--name=server", "--for=garden");
         start("server");

@@ -2,6 +2,8 @@ package egoist.node.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +13,7 @@ import egoist.node.fleet.Invitation;
 import egoist.node.fleet.JoinKey;
 import egoist.node.identity.AuthorityFolder;
 import egoist.node.identity.CertificateAuthority;
+import egoist.node.identity.CertificateFiles;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.DenyList;
 import egoist.node.identity.Identity;
@@ -27,9 +30,13 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,6 +168,69 @@ class JoinTokenRulesTest extends JoinTokenFixture {
         assertFalse(isRevoked(join(invite("camera", null), "b")));
         now = now.plus(Duration.ofDays(31));
         assertRefused(early, "c", "withdrawn");
+    }
+
+    /** The member may start from any backup, so it presents any of its certificates. */
+    @Test
+    void noCertificateOutlastsTheLatestTerm() throws Exception {
+        Random random = new Random(1);
+        List<Identity> all = new ArrayList<>(List.of(join(invite("laptop", null), "first")));
+        Set<Outcome> outcomes = new HashSet<>();
+        for (int round = 0; round < 30; round++) {
+            now = now.plus(Duration.ofHours(2 + random.nextInt(200)));
+            Invitation.OneOff token = invite("laptop", Duration.ofDays(1 + random.nextInt(60)));
+            Identity presented = all.get(Math.max(0, all.size() - 1 - random.nextInt(2)));
+            Redemption answer = await(founder.renewals.redeem(keepRequest(token, presented)));
+            outcomes.add(answer.getOutcome());
+            all.add(
+                    answer.getOutcome() == Outcome.KEPT
+                            ? token.ticket()
+                                    .member(
+                                            presented,
+                                            JoinRequest.certificate(answer.getCertificate()),
+                                            List.of(authority.certificate()))
+                            : join(token, "machine" + round));
+            Instant end = token.ticket().memberEnd(now);
+            for (Identity one : all) {
+                assertTrue(
+                        !one.certificate().getNotAfter().toInstant().isAfter(end) || isRevoked(one), "round " + round);
+            }
+            assertFalse(isRevoked(all.get(all.size() - 1)));
+        }
+        assertEquals(Set.of(Outcome.KEPT, Outcome.NOT_A_MEMBER), outcomes);
+    }
+
+    @Test
+    void thePermanentCertificateOfAMemberThatHasBecomeAGuestIsNotRenewed() throws Exception {
+        Identity member = join(invite("laptop", null), "a");
+        now = now.plus(Duration.ofDays(360));
+        Identity founderKey = CertificateFiles.identity(directory.resolve("founder.p12"), null);
+        assertNotNull(founder.verifier.renewal().issue(founderKey.certificate()));
+        Redemption request = keepRequest(invite("laptop", Duration.ofDays(10)), member);
+        assertEquals(Outcome.KEPT, await(founder.renewals.redeem(request)).getOutcome());
+        assertNull(founder.verifier.renewal().issue(member.certificate()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-20_000 * 24, -48, -2, 0, 2, 48, 30 * 24, 20_000 * 24})
+    void aWithdrawalUnderAWrongClockEndsTheTokenAndBlocksNothing(int hoursAhead) throws Exception {
+        join(invite("camera", null), "a");
+        Identity member = join(invite("camera", null), "b");
+        Invitation.OneOff spare = invite("camera", null);
+        now = now.plus(Duration.ofHours(hoursAhead));
+        try (AuthorityFolder records = records()) {
+            records.withdraw("Camera");
+        }
+        now = now.minus(Duration.ofHours(hoursAhead));
+        try (AuthorityFolder records = records()) {
+            assertEquals(List.of(), records.unusedTickets());
+        }
+        assertRefused(spare, "c", "withdrawn");
+        Invitation.OneOff next = invite("camera", null);
+        assertRefused(spare, "c", "withdrawn");
+        assertFalse(isRevoked(member));
+        now = now.plus(Duration.ofDays(3));
+        assertFalse(isRevoked(join(next, "d")));
     }
 
     @Test

@@ -59,7 +59,7 @@ final class ModelMember implements FrameLinks, SecretFiles.Effects {
     private final OwnRecord own;
     private final Queue<Runnable> network;
     private final Consumer<byte[]> onList;
-    private final NodeRecords verifier;
+    final NodeRecords verifier;
     private final Directory directory;
     private final RevocationExchange exchange;
     private final Map<GlobalId, Link> links = new LinkedHashMap<>();
