@@ -6,6 +6,7 @@ import egoist.node.identity.GlobalId;
 import egoist.node.identity.LinkSettings;
 import egoist.node.identity.RevocationList;
 import egoist.node.monitor.Problems;
+import egoist.node.pubsub.store.Store;
 import egoist.node.state.DataDirectory;
 import egoist.node.stream.Streams;
 import egoist.node.stream.rule.StreamRules;
@@ -431,7 +432,12 @@ public final class Node implements NodeView, AutoCloseable {
     @Override
     public boolean forgetName(String name) throws IOException {
         boolean consumed = parts.topics.consumers().forget(name);
-        return NodeStreams.forget(parts.streams, name, parts.transport.losses().forget(name), members()) || consumed;
+        boolean known =
+                NodeStreams.forget(parts.streams, name, parts.transport.losses().forget(name), members());
+        if (consumed) {
+            parts.topics.awaitSync(Store.REQUEST_WAIT);
+        }
+        return known || consumed;
     }
 
     @Override

@@ -34,7 +34,7 @@ final class MqttKeys {
                         0,
                         0,
                         4000,
-                        "maximum number of persistent MQTT sessions, connected or not; 0 for as many as mqtt.clients"),
+                        "maximum number of persistent MQTT sessions with subscriptions, connected or not; 0 for as many as mqtt.clients"),
                 Parameter.duration(
                         "session-expiry",
                         "0s",

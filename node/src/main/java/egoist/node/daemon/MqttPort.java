@@ -77,7 +77,7 @@ final class MqttPort {
                     settings,
                     next::matches,
                     (NodeTopics) node.topics(),
-                    node.problemList()::happened);
+                    node.problemList());
         } else {
             open.follow(settings);
             if (token == null || !token.header().equals(next.header())) {

@@ -1,8 +1,8 @@
 package egoist.node.http;
 
-import egoist.config.ErrorWording;
 import egoist.node.pubsub.NodeTopics;
 import egoist.node.pubsub.StoreConsumers;
+import egoist.node.pubsub.store.Store;
 import egoist.node.pubsub.store.StoreConsumer;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -32,7 +32,7 @@ final class ConsumerPages {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the next wait reports it
         }
-        return reply("consumers", TopicEndpoints.awaitDisk(consumers.list()));
+        return reply("consumers", Store.await(consumers.list(), Store.REQUEST_WAIT));
     }
 
     Reply end(Query query) {
@@ -43,23 +43,14 @@ final class ConsumerPages {
                     400, "either 'name=' with a consumer, or 'away=' with a number of seconds is needed");
         }
         StoreConsumers consumers = topics.get().consumers();
-        List<StoreConsumer> all = TopicEndpoints.awaitDisk(consumers.list());
+        List<StoreConsumer> all = Store.await(consumers.list(), Store.REQUEST_WAIT);
         List<StoreConsumer> ended = name != null
                 ? List.of(find(all, name))
                 : all.stream()
                         .filter(one -> one.away() != null && one.away().toSeconds() >= Long.parseLong(away))
                         .toList();
         consumers.end(ended);
-        try {
-            var unused = TopicEndpoints.awaitDisk(topics.get().sync());
-        } catch (RequestException e) {
-            if (!ended.isEmpty()) {
-                throw new RequestException(
-                        503,
-                        "ended " + ErrorWording.count(ended.size(), "consumer")
-                                + ", but a restart undoes that until the disk has recorded it; " + e.getMessage());
-            }
-        }
+        topics.get().awaitSync(Store.REQUEST_WAIT);
         return reply("ended", ended);
     }
 

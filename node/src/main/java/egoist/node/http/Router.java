@@ -5,6 +5,7 @@ import egoist.config.Nearest;
 import egoist.io.FileTrouble;
 import egoist.node.monitor.EventFeed;
 import egoist.node.monitor.OverlaySnapshot;
+import egoist.node.pubsub.store.NotStored;
 import egoist.node.view.NodeStatus;
 import egoist.node.view.NodeView;
 import java.io.IOException;
@@ -193,6 +194,8 @@ final class Router {
             return null;
         } catch (RequestException e) {
             return e.reply();
+        } catch (NotStored e) {
+            return Reply.error(503, String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             LOG.error("failed to respond to {}", exchange.getRequestURI().getPath(), e);
             return Reply.error(500, "internal error; see the node's log for details");

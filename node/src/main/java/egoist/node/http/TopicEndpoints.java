@@ -3,17 +3,14 @@ package egoist.node.http;
 import com.sun.net.httpserver.HttpExchange;
 import egoist.node.NodeSettings;
 import egoist.node.pubsub.NodeTopics;
+import egoist.node.pubsub.store.NotStored;
+import egoist.node.pubsub.store.Store;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
 import egoist.node.view.NodeView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +27,6 @@ final class TopicEndpoints implements AutoCloseable {
 
     /** Short enough for a response to end cleanly before the server cuts it off. */
     private static final int MAX_WAIT_SECONDS = SlowClientLimits.RESPONSE_SECONDS - 20;
-
-    private static final int DISK_SECONDS = 10;
 
     private static final int CONFIRM_SECONDS = 30;
     private static final int MAX_KEY_LENGTH = 100;
@@ -127,26 +122,13 @@ final class TopicEndpoints implements AutoCloseable {
             } else if (!existed) {
                 throw new RequestException(404, "there is no such session");
             }
+        } catch (NotStored e) {
+            throw e;
         } catch (IllegalStateException e) {
             throw new RequestException(409, String.valueOf(e.getMessage()));
         }
-        var unused = awaitDisk(storing().sync());
+        storing().awaitSync(Store.REQUEST_WAIT);
         return Reply.json(Documents.document().put("session", name).put("existed", existed));
-    }
-
-    static <T> T awaitDisk(Future<T> work) {
-        try {
-            return work.get(DISK_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            throw new RequestException(
-                    503,
-                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
-        } catch (TimeoutException e) {
-            throw new RequestException(503, "the disk has not answered in " + DISK_SECONDS + " s");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new RequestException(503, "the node is stopping");
-        }
     }
 
     private static String session(String name) {

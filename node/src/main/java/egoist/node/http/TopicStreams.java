@@ -3,6 +3,7 @@ package egoist.node.http;
 import com.sun.net.httpserver.HttpExchange;
 import egoist.node.pubsub.NodeTopics;
 import egoist.node.pubsub.StoredSession;
+import egoist.node.pubsub.store.NotStored;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.TopicItem;
@@ -130,6 +131,12 @@ final class TopicStreams implements AutoCloseable {
     private Start start(Session named, List<String> filters, CatchUp catchUp, @Nullable String lastId)
             throws InterruptedException {
         StoredSession session = sessions.open(named.topics(), named.name(), filters, catchUp);
+        try {
+            session.awaitSync();
+        } catch (NotStored e) {
+            sessions.release(named.name());
+            throw e;
+        }
         Matcher id = SESSION_ID.matcher(lastId == null ? "" : lastId);
         boolean lost = false;
         if (id.matches()) {

@@ -1,6 +1,7 @@
 package egoist.node.monitor;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import egoist.node.runtime.EventSink;
 import egoist.node.view.NodeEvent;
 import egoist.node.view.NodeProblem;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
  * Each component of the node replaces its own part of the list whenever it checks. This class emits one event when a
  * problem appears, and one when the problem is resolved.
  */
-public final class Problems {
+public final class Problems implements EventSink {
     private final Consumer<NodeEvent> events;
 
     @GuardedBy("this")
@@ -43,11 +44,17 @@ public final class Problems {
         added.forEach(problem -> report(NodeEvent.Kind.WARNING, problem));
     }
 
+    @Override
+    public void problems(String source, List<NodeProblem> problems) {
+        update(source, problems);
+    }
+
     private void report(NodeEvent.Kind kind, NodeProblem problem) {
         events.accept(new NodeEvent(kind, "", problem.cause().label(), problem.text()));
     }
 
     /** Reports something that does not last, such as a refused client. */
+    @Override
     public void happened(NodeEvent event) {
         events.accept(event);
     }

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import egoist.node.mqtt.Rejection.Reason;
+import egoist.node.pubsub.store.NotStored;
 import egoist.node.topic.Topics;
 import egoist.node.transport.socket.ReadAhead;
 import egoist.node.transport.socket.Sockets;
@@ -17,6 +18,7 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,7 @@ final class ClientSocket {
     private byte[] unsent = {};
     private int unsentBytes;
     private volatile @Nullable SessionStore store;
+    private final Consumer<Rejection> onNotStored;
     private volatile boolean insidePacket;
     private volatile boolean waitsForClient;
 
@@ -143,11 +146,14 @@ final class ClientSocket {
      * Wraps a socket.
      *
      * @param beforeRead runs before each system call that reads, so that the replies to many packets leave together
+     * @param onNotStored runs before the socket closes because its output would confirm what the disk has refused
      */
-    ClientSocket(Socket socket, ServerContext context, Runnable beforeRead) throws IOException {
+    ClientSocket(Socket socket, ServerContext context, Runnable beforeRead, Consumer<Rejection> onNotStored)
+            throws IOException {
         socket.setTcpNoDelay(true);
         socket.setKeepAlive(true);
         this.socket = socket;
+        this.onNotStored = onNotStored;
         this.nanoClock = context.nanoClock;
         this.input = new Direction(context.inputMemory);
         this.output = new Direction(context.outputMemory);
@@ -280,6 +286,11 @@ final class ClientSocket {
             }
         } catch (InterruptedException e) {
             throw new InterruptedIOException();
+        } catch (NotStored e) {
+            Rejection cause = new Rejection(Reason.NOT_STORED, e.getMessage());
+            onNotStored.accept(cause);
+            close();
+            throw cause;
         }
     }
 

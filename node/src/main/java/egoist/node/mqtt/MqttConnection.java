@@ -1,5 +1,6 @@
 package egoist.node.mqtt;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import egoist.node.mqtt.Rejection.Reason;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageType;
@@ -55,7 +56,7 @@ final class MqttConnection implements Sessions.Owner {
         this.context = context;
         this.sessions = sessions;
         this.name = "at " + accepted.getInetAddress().getHostAddress();
-        this.socket = new ClientSocket(accepted, context, this::flush);
+        this.socket = new ClientSocket(accepted, context, this::flush, this::recordEnd);
         this.sender = new Sender(socket, codec, context);
     }
 
@@ -69,7 +70,7 @@ final class MqttConnection implements Sessions.Owner {
             ConnectRequest request = ConnectRequest.read(socket, codec, password);
             MqttSession claimed = accept(request);
             onAccepted.run();
-            PacketHandler handler = new PacketHandler(context, request, claimed, socket, sender);
+            PacketHandler handler = new PacketHandler(context, sessions, request, claimed, socket, sender);
             while (ending.get() == null && handleNext(handler, request, claimed)) {
                 socket.input.release();
                 sender.awaitRoom();
@@ -171,6 +172,7 @@ final class MqttConnection implements Sessions.Owner {
         }
     }
 
+    @CanIgnoreReturnValue
     private boolean recordEnd(@Nullable Rejection cause) {
         boolean first = ending.compareAndSet(null, new Ending(context.nanoClock.getAsLong(), cause));
         if (first && cause != null && cause.reason() != Reason.STOPPING) {
@@ -184,6 +186,9 @@ final class MqttConnection implements Sessions.Owner {
         Ending end = ending.get();
         MqttSession current = session;
         long silent = socket.input.silentNanos();
+        if (current != null && current.waitsForDisk()) {
+            sender.wake();
+        }
         if (end != null) {
             if (context.nanoClock.getAsLong() - end.nanos > LINGER_NANOS) {
                 socket.close();

@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -133,11 +134,12 @@ public final class MqttServer implements AutoCloseable {
         }
     }
 
-    /** Enforces the timeouts, and reports a change of connectivity. */
+    /** Enforces the timeouts, and reports the limits that are reached and a change of connectivity. */
     synchronized void poll() {
         pending.expire();
         connections.forEach(MqttConnection::poll);
         sessions.expire();
+        context.reportLimits(sessions.reachedLimits());
         Connectivity now = context.topics.connectivity();
         if (now != connectivity) {
             connectivity = now;
@@ -209,6 +211,7 @@ public final class MqttServer implements AutoCloseable {
         }
         context.acknowledger.close();
         sessions.close();
+        context.reportLimits(List.of());
     }
 
     private void awaitAcknowledgements() {

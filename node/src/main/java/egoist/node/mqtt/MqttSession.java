@@ -43,6 +43,7 @@ final class MqttSession {
 
     private Attributes decoded = Attributes.getDefaultInstance();
     private boolean paused;
+    private volatile boolean waitsForDisk;
     private volatile long expirySeconds;
     private volatile Runnable wakeSender = () -> {};
 
@@ -114,9 +115,9 @@ final class MqttSession {
         return !window.isEmpty() || store.hasUnread();
     }
 
-    /** Returns whether the client would lose nothing if the session ended. */
-    synchronized boolean isEmpty() {
-        return filters.isEmpty() && !holdsMessages() && published.isEmpty();
+    /** Returns whether the session counts towards {@code mqtt.sessions}. */
+    synchronized boolean needsPlace() {
+        return !filters.isEmpty() || holdsMessages();
     }
 
     synchronized void subscribe(String filter, FilterNote options, RetainedHandlingPolicy retained) throws Rejection {
@@ -186,7 +187,16 @@ final class MqttSession {
         if (item == null) {
             return copy == null ? -1 : 0;
         }
-        return item.payload().size();
+        waitsForDisk = copy == null
+                && store.isStored()
+                && context.topics.isStoreFailing()
+                && copies(item).stream().anyMatch(options -> options.getQos() == 2);
+        return waitsForDisk ? -1 : item.payload().size();
+    }
+
+    /** Returns whether the next message has QoS 2, and was held back because its delivery could not be recorded. */
+    boolean waitsForDisk() {
+        return waitsForDisk;
     }
 
     /**
@@ -206,6 +216,10 @@ final class MqttSession {
         }
         Delivery read = window.peek() == null ? feed.next() : null;
         if (read != null && !window.addRepeated(read)) {
+            TopicGap gap = read.gap();
+            if (gap != null) {
+                countGap(SystemTopics.gap(gap));
+            }
             window.add(read, copies(read));
         }
         Window.Copy copy = window.peek();
@@ -234,9 +248,7 @@ final class MqttSession {
     /** Returns the options with which the client gets a new item, once for each copy. */
     private List<FilterNote> copies(Delivery item) {
         Attributes attributes = attributes(item);
-        TopicGap gap = item.gap();
-        if (gap != null) {
-            countGap(SystemTopics.gap(gap));
+        if (item.gap() != null) {
             return filters.match(SystemTopics.GAP, "", false);
         } else if (attributes.getExpirySeconds() != 0 && secondsLeft(item, attributes) == 0) {
             return List.of();

@@ -34,6 +34,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class PacketHandler {
     private final ServerContext context;
+    private final Sessions sessions;
     private final ConnectRequest request;
     private final MqttSession session;
     private final ClientSocket socket;
@@ -44,8 +45,14 @@ final class PacketHandler {
     private final AtomicBoolean failed = new AtomicBoolean();
 
     PacketHandler(
-            ServerContext context, ConnectRequest request, MqttSession session, ClientSocket socket, Sender sender) {
+            ServerContext context,
+            Sessions sessions,
+            ConnectRequest request,
+            MqttSession session,
+            ClientSocket socket,
+            Sender sender) {
         this.context = context;
+        this.sessions = sessions;
         this.request = request;
         this.session = session;
         this.socket = socket;
@@ -179,15 +186,31 @@ final class PacketHandler {
                 return session;
             });
         }
+        int refusal = takePlace();
         synchronized (session) { // holds back retained messages until the SUBACK is queued
             for (MqttTopicSubscription one : wanted) {
-                codes.add(subscribe(one.topicFilter(), one.option(), id));
+                codes.add(refusal != 0 ? refusal : subscribe(one.topicFilter(), one.option(), id));
             }
             sender.reply(new MqttSubAckMessage(
                     Packets.header(MqttMessageType.SUBACK),
                     MqttMessageIdVariableHeader.from(Packets.packetId(packet)),
                     new MqttSubAckPayload(codes)));
         }
+    }
+
+    /** Returns 0, or the code for all filters of a SUBSCRIBE if the limit on sessions is reached. */
+    private int takePlace() {
+        try {
+            sessions.requirePlace(session);
+            return 0;
+        } catch (Rejection e) {
+            return refuseFilter(e);
+        }
+    }
+
+    private int refuseFilter(Rejection cause) {
+        context.reject(session.clientId(), cause);
+        return version5 ? cause.reason().code : Packets.FAILURE;
     }
 
     /** Refuses a request whose reply would exceed the client's Maximum Packet Size (MQTT 5, statement 3.1.2-24). */
@@ -215,8 +238,7 @@ final class PacketHandler {
             session.subscribe(filter, options, option.retainHandling());
             return qos;
         } catch (Rejection e) {
-            context.reject(session.clientId(), e);
-            return version5 ? e.reason().code : Packets.FAILURE;
+            return refuseFilter(e);
         }
     }
 

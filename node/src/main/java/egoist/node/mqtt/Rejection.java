@@ -16,7 +16,7 @@ final class Rejection extends IOException {
     /** The reasons, each with its reason code of MQTT 5 and its CONNACK return code of MQTT 3. */
     enum Reason {
         UNCONFIRMED(0x80, NO_CONNACK),
-        NOT_STORED(0x80, NO_CONNACK),
+        NOT_STORED(0x80, 3),
         MALFORMED(0x81, NO_CONNACK),
         PROTOCOL(0x82, NO_CONNACK),
         VERSION(0x84, 1),

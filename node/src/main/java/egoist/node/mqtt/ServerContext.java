@@ -5,8 +5,10 @@ import egoist.node.pubsub.NodeTopics;
 import egoist.node.runtime.EventSink;
 import egoist.node.runtime.NodeCounters;
 import egoist.node.runtime.NodeThreads;
+import egoist.node.view.NodeProblem;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -115,6 +117,15 @@ final class ServerContext {
                     "it gets only this node's own messages, because "
                             + topics.rules().unlisted(filter));
         }
+    }
+
+    /** Replaces the limits that the node's status names as problems. */
+    void reportLimits(List<String> texts) {
+        reporter.problems(
+                "mqtt-limits",
+                texts.stream()
+                        .map(text -> NodeProblem.warning(NodeProblem.Cause.RESOURCES, text))
+                        .toList());
     }
 
     void warn(String reason, String client, String text) {

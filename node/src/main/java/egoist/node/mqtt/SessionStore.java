@@ -7,6 +7,8 @@ import egoist.node.pubsub.Draft;
 import egoist.node.pubsub.NodeTopics;
 import egoist.node.pubsub.StoredSession;
 import egoist.node.pubsub.SubscriptionFeed;
+import egoist.node.pubsub.store.NotStored;
+import egoist.node.topic.StoreLimits;
 import egoist.node.wire.MqttWire.CopyNote;
 import egoist.node.wire.MqttWire.ExpiryNote;
 import egoist.node.wire.MqttWire.FilterNote;
@@ -17,8 +19,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * session that is not persistent has only a queue in memory.
  *
  * <p>Changes reach the disk in the order in which they were made. The connection calls {@link #awaitSync} before it
- * writes to the client, so that it does not confirm a change that a crash could undo. This class is thread-safe.
+ * writes to the client, so that it does not confirm a change that a restart could undo. This class is thread-safe.
  */
 final class SessionStore {
     private static final String NAMES = NodeTopics.MQTT_SESSIONS;
@@ -41,13 +41,16 @@ final class SessionStore {
 
     final SubscriptionFeed feed;
     private final @Nullable StoredSession stored;
-    private final AtomicBoolean unsynced = new AtomicBoolean();
+    private final NodeTopics topics;
+    private final String name;
 
     /**
      * Opens or creates the state of a client. Throws {@link IllegalStateException} if the node accepts no further one.
      */
     SessionStore(NodeTopics topics, String clientId, boolean persistent) {
-        this.stored = persistent && topics.stores() ? topics.session(NAMES + clientId) : null;
+        this.topics = topics;
+        this.name = NAMES + clientId;
+        this.stored = persistent && topics.stores() ? topics.session(name) : null;
         this.feed = stored == null ? topics.open() : stored.feed();
     }
 
@@ -129,13 +132,13 @@ final class SessionStore {
     private <K, V> Map<K, V> read(String prefix, Function<String, K> key, Parser<V> parser) {
         Map<K, V> found = new HashMap<>();
         Map<String, ByteString> notes = stored == null ? Map.of() : stored.notes();
-        notes.forEach((name, value) -> {
+        notes.forEach((note, value) -> {
             try {
-                if (name.startsWith(prefix)) {
-                    found.put(key.apply(name.substring(prefix.length())), parser.parseFrom(value));
+                if (note.startsWith(prefix)) {
+                    found.put(key.apply(note.substring(prefix.length())), parser.parseFrom(value));
                 }
             } catch (InvalidProtocolBufferException | NumberFormatException e) {
-                throw new IllegalStateException("its note '" + name + "' is damaged", e);
+                throw new IllegalStateException("its note '" + note + "' is damaged", e);
             }
         });
         return found;
@@ -180,7 +183,7 @@ final class SessionStore {
     /** Needs no sync, because a crash would only repeat a PUBREL. */
     void removeCopy(int packetId) {
         if (stored != null) {
-            stored.remove(OUT + packetId);
+            stored.removeLazily(OUT + packetId);
         }
     }
 
@@ -201,22 +204,20 @@ final class SessionStore {
     private void change(Consumer<StoredSession> action) {
         if (stored != null) {
             action.accept(stored);
-            unsynced.set(true);
         }
     }
 
+    /** Returns whether a restart would undo a change, or bring back the session that a clean start has ended. */
     boolean needsSync() {
-        return unsynced.get();
+        return stored == null ? topics.isEnding(name) : stored.needsSync();
     }
 
-    /** Waits until all changes are on disk. */
-    void awaitSync() throws InterruptedException {
-        try {
-            if (stored != null && unsynced.getAndSet(false)) {
-                stored.sync().get();
-            }
-        } catch (ExecutionException e) {
-            // The node reports its failing disk as a problem, and the session carries on in memory.
+    /** Waits until those changes are on disk, or throws {@link NotStored}. */
+    void awaitSync() {
+        if (stored == null) {
+            topics.awaitSync(StoreLimits.FOREVER);
+        } else {
+            stored.awaitSync();
         }
     }
 

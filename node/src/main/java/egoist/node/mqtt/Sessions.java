@@ -2,21 +2,29 @@ package egoist.node.mqtt;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.mqtt.Rejection.Reason;
+import egoist.node.pubsub.NodeTopics;
 import egoist.node.pubsub.message.Will;
+import egoist.node.pubsub.store.NotStored;
 import egoist.node.pubsub.store.StoreHolder;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Manages all client sessions of a node's MQTT server, by client id. It gives each session to one connection at a time,
  * and disconnects the earlier connection when a client connects again. It also ends expired sessions, and publishes a
  * client's last will when that is due. This class is thread-safe.
+ *
+ * <p>A persistent session takes one of the <em>places</em> that {@code mqtt.sessions} allows when it first subscribes. A
+ * client that only publishes needs none, so other clients cannot lock it out.
  */
 final class Sessions {
     private final ServerContext context;
@@ -32,6 +40,7 @@ final class Sessions {
         private final MqttSession session;
         private @Nullable Owner owner;
         private @Nullable Will will;
+        private boolean hasPlace;
         private long willDelaySeconds;
         private long leftNanos;
 
@@ -67,7 +76,8 @@ final class Sessions {
                 if (entries.containsKey(id)) { // it has had a clean start while the store was not readable
                     new SessionStore(context.topics, id, true).discard();
                 } else {
-                    open(id, true);
+                    Entry entry = open(id, true);
+                    entry.hasPlace = entry.session.needsPlace();
                 }
             } catch (Rejection e) {
                 context.warn("session", id, "its session was not restored: " + e.text());
@@ -96,10 +106,10 @@ final class Sessions {
                 Entry entry = entries.get(id);
                 earlier = entry == null ? null : entry.owner;
                 if (earlier == null) {
-                    requireConnectionRoom();
+                    Rejection.require(hasConnectionRoom(), Reason.LIMIT, connectionLimit());
                     Entry taken = entry == null || request.cleanStart() || entry.session.store.hasEnded()
                             ? create(id, request.expirySeconds() > 0)
-                            : entry;
+                            : resume(entry, request.expirySeconds());
                     replaceWill(taken, request);
                     taken.owner = owner;
                     taken.session.expireAfter(request.expirySeconds());
@@ -111,50 +121,92 @@ final class Sessions {
     }
 
     @GuardedBy("this")
-    private void requireConnectionRoom() throws Rejection {
+    private boolean hasConnectionRoom() {
         int limit = context.settings.clients();
-        Rejection.require(
-                entries.size() < limit || connected() < limit,
-                Reason.LIMIT,
-                "mqtt.clients allows only " + limit + " connected clients; raise it");
+        return entries.size() < limit || connected() < limit;
+    }
+
+    private String connectionLimit() {
+        return "mqtt.clients allows only " + context.settings.clients() + " connected clients; raise it";
+    }
+
+    private Entry resume(Entry entry, long expirySeconds) throws Rejection {
+        if (entry.session.store.needsSync() || entry.session.expirySeconds() != expirySeconds) {
+            requireWritable();
+        }
+        return entry;
     }
 
     @GuardedBy("this")
     private Entry create(String id, boolean persistent) throws Rejection {
-        if (persistent) {
-            requireSessionRoom(id);
-        }
         Entry replaced = entries.get(id);
+        if (persistent || replaced != null || context.topics.isEnding(NodeTopics.MQTT_SESSIONS + id)) {
+            requireWritable();
+        }
+        boolean hadPlace = replaced != null && holdsPlace(replaced);
         if (replaced != null) {
             remove(replaced);
         }
-        return open(id, persistent);
+        if (persistent) {
+            limitSessionsWithoutPlace();
+        }
+        Entry created = open(id, persistent);
+        created.hasPlace = persistent && hadPlace;
+        return created;
     }
 
-    /** At the limit, only those sessions give way whose loss no client would notice. */
-    @GuardedBy("this")
-    private void requireSessionRoom(String id) throws Rejection {
-        int limit = context.settings.sessions();
-        if (persistentExcept(id) >= limit) {
-            for (Entry entry : absent()) {
-                if (entry.session.store.hasEnded() || (entry.will == null && entry.session.isEmpty())) {
-                    remove(entry);
-                }
-            }
-            Rejection.require(
-                    persistentExcept(id) < limit,
-                    Reason.LIMIT,
-                    "mqtt.sessions allows only " + limit + " persistent sessions; raise it, or "
-                            + StoreHolder.END_SOME);
+    private void requireWritable() throws Rejection {
+        try {
+            context.topics.requireWritable();
+        } catch (NotStored e) {
+            throw new Rejection(Reason.NOT_STORED, e.getMessage());
         }
     }
 
+    /**
+     * Bounds the memory that clients with random ids take. Sessions with a delayed will or an unfinished QoS 2 exchange
+     * go last, because the others lose nothing.
+     */
     @GuardedBy("this")
-    private long persistentExcept(String id) {
-        return entries.values().stream()
-                .filter(entry -> entry.session.expirySeconds() > 0
-                        && !entry.session.clientId().equals(id))
-                .count();
+    private void limitSessionsWithoutPlace() {
+        List<Entry> placeless =
+                absent().stream().filter(entry -> !holdsPlace(entry)).toList();
+        if (placeless.size() >= context.settings.sessions()) {
+            remove(Collections.min(
+                    placeless,
+                    Comparator.comparing((Entry entry) -> entry.will != null || !entry.session.published.isEmpty())
+                            .thenComparingLong(entry -> entry.leftNanos)));
+        }
+    }
+
+    /** Gives a persistent session its place, before it subscribes. */
+    synchronized void requirePlace(MqttSession session) throws Rejection {
+        Entry entry = entry(session);
+        if (!entry.hasPlace && session.expirySeconds() > 0) {
+            Rejection.require(hasFreePlace(), Reason.LIMIT, sessionLimit());
+            entry.hasPlace = true;
+        }
+    }
+
+    private static boolean holdsPlace(Entry entry) {
+        return entry.hasPlace && !entry.session.store.hasEnded();
+    }
+
+    @GuardedBy("this")
+    private boolean hasFreePlace() {
+        return entries.values().stream().filter(Sessions::holdsPlace).count() < context.settings.sessions();
+    }
+
+    private String sessionLimit() {
+        return "mqtt.sessions allows only " + context.settings.sessions()
+                + " persistent sessions with subscriptions; raise it, or " + StoreHolder.END_SOME;
+    }
+
+    /** Returns a text for each limit that would refuse a further client. */
+    synchronized List<String> reachedLimits() {
+        return Stream.of(hasConnectionRoom() ? "" : connectionLimit(), hasFreePlace() ? "" : sessionLimit())
+                .filter(text -> !text.isEmpty())
+                .toList();
     }
 
     @GuardedBy("this")
@@ -206,6 +258,7 @@ final class Sessions {
         Entry entry = entry(session);
         session.detach();
         entry.owner = null;
+        entry.hasPlace &= session.needsPlace();
         entry.leftNanos = context.nanoClock.getAsLong();
         entry.heardNanos = entry.leftNanos - silentNanos;
         if (session.expirySeconds() == 0) {

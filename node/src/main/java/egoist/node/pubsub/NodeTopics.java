@@ -13,6 +13,8 @@ import egoist.node.pubsub.message.Boot;
 import egoist.node.pubsub.message.MessageClock;
 import egoist.node.pubsub.message.MessageCounters;
 import egoist.node.pubsub.message.Will;
+import egoist.node.pubsub.store.NotStored;
+import egoist.node.pubsub.store.Store;
 import egoist.node.pubsub.store.StoreHolder;
 import egoist.node.pubsub.store.StoreThread;
 import egoist.node.runtime.NodeThreads;
@@ -35,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -253,13 +256,24 @@ public final class NodeTopics implements Topics, SourceLag.Reporter, AutoCloseab
         return subscriptions.get(() -> state.sessions.detached(prefix));
     }
 
-    /** Opens a session of the HTTP and Java APIs, and gives it exactly these filters. */
+    /** Returns whether a restart would bring back a session that has ended. */
+    public boolean isEnding(String name) {
+        return state.sessions.ending.containsKey(name);
+    }
+
+    /**
+     * Opens a session of the HTTP and Java APIs, and gives it exactly these filters. The caller must {@linkplain
+     * StoredSession#awaitSync wait for the disk}.
+     */
     public StoredSession session(String name, List<String> filters, CatchUp catchUp) {
         requireSetUp();
         for (String filter : filters) {
             if (!rules().overlaps(TopicRules.checkFilter(filter))) {
                 throw new IllegalArgumentException(rules().unlisted(filter));
             }
+        }
+        if (!subscriptions.get(() -> isSavedWith(state.sessions.find(apiSession(name)), filters))) {
+            requireWritable();
         }
         StoredSession session = session(apiSession(name));
         try {
@@ -280,6 +294,12 @@ public final class NodeTopics implements Topics, SourceLag.Reporter, AutoCloseab
         }
     }
 
+    private static boolean isSavedWith(@Nullable StoredSession session, List<String> filters) {
+        return session != null
+                && !session.needsSync()
+                && Set.copyOf(session.feed().filters()).equals(Set.copyOf(filters));
+    }
+
     /** Checks the name of a session of the HTTP and Java APIs, and returns the name under which it is stored. */
     public static String apiSession(String name) {
         if (!SESSION_NAME.matcher(name).matches()) {
@@ -291,7 +311,14 @@ public final class NodeTopics implements Topics, SourceLag.Reporter, AutoCloseab
 
     @Override
     public Subscription subscribe(String session, List<String> filters, CatchUp catchUp) {
-        return new SessionSubscription(session(session, filters, catchUp));
+        StoredSession opened = session(session, filters, catchUp);
+        try {
+            opened.awaitSync();
+        } catch (NotStored e) {
+            opened.detach();
+            throw e;
+        }
+        return new SessionSubscription(opened, state.store);
     }
 
     @Override
@@ -300,6 +327,9 @@ public final class NodeTopics implements Topics, SourceLag.Reporter, AutoCloseab
         String stored = apiSession(name);
         if (subscriptions.get(() -> state.sessions.find(stored) != null)) {
             session(stored).discard();
+        }
+        if (isEnding(stored) || awaitsStore()) {
+            awaitSync(Store.REQUEST_WAIT);
         }
     }
 
@@ -321,6 +351,20 @@ public final class NodeTopics implements Topics, SourceLag.Reporter, AutoCloseab
     /** Returns a future that completes when all changes of sessions so far are on the disk. */
     public CompletableFuture<Void> sync() {
         return state.store.sync();
+    }
+
+    /** Waits for {@link #sync}, or throws {@link NotStored}. */
+    public void awaitSync(Duration timeout) {
+        state.store.awaitSync(timeout);
+    }
+
+    /** Throws {@link NotStored} while the disk is known to fail. */
+    public void requireWritable() {
+        state.store.requireWritable();
+    }
+
+    public boolean isStoreFailing() {
+        return state.store.isFailing();
     }
 
     /** Registers a client's will. Members deliver it {@code delay} after they have declared this node failed. */

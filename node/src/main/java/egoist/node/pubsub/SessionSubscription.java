@@ -1,5 +1,6 @@
 package egoist.node.pubsub;
 
+import egoist.node.pubsub.store.Store;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.Subscription;
 import egoist.node.topic.TopicItem;
@@ -16,9 +17,11 @@ import org.jspecify.annotations.Nullable;
 final class SessionSubscription implements Subscription {
     private final StoredSession session;
     private final SubscriptionFeed feed;
+    private final Store store;
     private volatile boolean closed;
 
-    SessionSubscription(StoredSession session) {
+    SessionSubscription(StoredSession session, Store store) {
+        this.store = store;
         this.session = session;
         this.feed = session.feed();
     }
@@ -36,13 +39,21 @@ final class SessionSubscription implements Subscription {
     @Override
     public void add(String filter, CatchUp catchUp) {
         if (!closed) {
+            store.requireWritable();
             feed.add(filter, catchUp);
+            session.awaitSync();
         }
     }
 
     @Override
     public boolean remove(String filter) {
-        return !closed && feed.remove(filter);
+        if (closed) {
+            return false;
+        }
+        store.requireWritable();
+        boolean found = feed.remove(filter);
+        session.awaitSync();
+        return found;
     }
 
     @Override

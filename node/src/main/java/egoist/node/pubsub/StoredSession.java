@@ -3,10 +3,12 @@ package egoist.node.pubsub;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import egoist.node.pubsub.store.Database;
+import egoist.node.pubsub.store.NotStored;
 import egoist.node.pubsub.store.QueueTable;
 import egoist.node.pubsub.store.SessionTable;
 import egoist.node.pubsub.store.Store;
 import egoist.node.topic.CatchUp;
+import egoist.node.topic.StoreLimits;
 import egoist.node.wire.DurableWire.SavedSession;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -16,8 +18,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Messages that their publisher has marked as durable stay on disk until the subscriber acknowledges them. So do the
  * notices that tell the subscriber of missed messages. All other messages wait in memory (see {@link PlainItems}).
- * Changes are written to disk in the background, in order.
+ * Changes are written to disk in the background, in order. Call {@link #awaitSync} before confirming one to a client.
  */
 public final class StoredSession {
     final long id;
@@ -48,6 +50,12 @@ public final class StoredSession {
     /** The released items that the store has not taken yet. They are deleted together. */
     @GuardedBy("this")
     private @Nullable List<Long> releasing;
+
+    /** Counts the changes that a subscriber relies on: the session's creation, its filters and its notes. */
+    private final AtomicLong promised = new AtomicLong();
+
+    /** The number up to which all those changes are on the disk. */
+    private final AtomicLong synced = new AtomicLong();
 
     // Guarded by the lock of the subscriptions.
     private final Set<String> atMostOnce;
@@ -187,7 +195,10 @@ public final class StoredSession {
         SavedSession.Builder next = saved.toBuilder().clearFilters();
         reader.bindings.forEach((filter, binding) ->
                 next.addFiltersBuilder().setText(filter).setWantsRetained(binding.wantsRetained()));
-        save(next.build());
+        if (!next.build().equals(saved)) {
+            saved = next.build();
+            write();
+        }
     }
 
     /** Records whether the disk lacks messages of the session, which the next run would report as a gap. */
@@ -198,22 +209,33 @@ public final class StoredSession {
     private void save(SavedSession next) {
         if (!next.equals(saved)) {
             saved = next;
-            write();
+            change(database -> SessionTable.put(database, id, next));
         }
     }
 
+    /** Stores the session with its filters. */
     void write() {
         SavedSession current = saved;
-        change(database -> SessionTable.put(database, id, current));
+        promise(database -> SessionTable.put(database, id, current));
     }
 
     private synchronized void change(Store.Work work) {
+        store.insist(inOrder(work));
+    }
+
+    private synchronized void promise(Store.Work work) {
+        long number = promised.incrementAndGet();
+        store.promise(inOrder(work), () -> synced.compareAndSet(number - 1, number));
+    }
+
+    @GuardedBy("this")
+    private Store.Work inOrder(Store.Work work) {
         releasing = null; // a later release must not reach the disk before this change
-        store.insist(database -> {
+        return database -> {
             if (!discarded) {
                 work.run(database);
             }
-        });
+        };
     }
 
     /** Returns the key-value pairs that the session's owner has attached to it. */
@@ -223,10 +245,16 @@ public final class StoredSession {
 
     public void put(String key, ByteString value) {
         noted(key, value);
-        change(database -> writeNote(database, key, value));
+        promise(database -> writeNote(database, key, value));
     }
 
     public void remove(String key) {
+        notes.remove(key);
+        promise(database -> SessionTable.deleteNote(database, id, key));
+    }
+
+    /** Removes a note whose return after a restart would do no harm, so {@link #awaitSync} does not wait for that. */
+    public void removeLazily(String key) {
         notes.remove(key);
         change(database -> SessionTable.deleteNote(database, id, key));
     }
@@ -289,9 +317,23 @@ public final class StoredSession {
         return subscriptions.get(() -> reader.unstoredPosition > position);
     }
 
-    /** Returns a future that completes when all changes so far are on the disk. */
-    public CompletableFuture<Void> sync() {
-        return store.sync();
+    /** Returns whether a restart would undo the session's creation, or a change of its filters or notes. */
+    public boolean needsSync() {
+        return synced.get() < promised.get();
+    }
+
+    /** Waits until those changes are on the disk, or throws {@link NotStored}. */
+    public void awaitSync() {
+        long wanted;
+        synchronized (this) { // a change is counted before it is queued
+            wanted = promised.get();
+        }
+        if (synced.get() < wanted) {
+            store.awaitSync(StoreLimits.FOREVER);
+        }
+        if (synced.get() < wanted) {
+            throw new NotStored(Database.NAME + " has refused a change of this session; restart the node");
+        }
     }
 
     boolean isAttached() {

@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,9 @@ final class StoredSessions {
     final SessionSpace space;
     final Backlogs backlogs = new Backlogs(this);
     final EndedSessions ended;
+
+    /** The ended sessions that a restart would bring back, by name. Needs no lock. */
+    final Map<String, StoredSession> ending = new ConcurrentHashMap<>();
 
     private final TopicContext context;
     private final Map<String, StoredSession> sessions = new LinkedHashMap<>();
@@ -187,9 +191,8 @@ final class StoredSessions {
         subscriptions.requireOpen();
         StoredSession session = sessions.get(name);
         if (session == null) {
-            if (sessions.size() >= Subscriptions.MAX_SUBSCRIPTIONS) {
-                throw new IllegalStateException(
-                        "this node already has " + sessions.size() + " sessions; " + StoreHolder.END_SOME);
+            if (!name.startsWith(MQTT)) { // the MQTT server has its own limit
+                requireRoom();
             }
             SavedSession saved = SavedSession.newBuilder()
                     .setName(name)
@@ -201,6 +204,13 @@ final class StoredSessions {
         }
         session.attach();
         return session;
+    }
+
+    private void requireRoom() {
+        long count = sessions.values().stream().filter(one -> !one.isMqtt()).count();
+        if (count >= Subscriptions.MAX_SUBSCRIPTIONS) {
+            throw new IllegalStateException("this node already has " + count + " sessions; " + StoreHolder.END_SOME);
+        }
     }
 
     List<String> detached(String prefix) {
@@ -239,9 +249,11 @@ final class StoredSessions {
     }
 
     void discarded(StoredSession session) {
-        sessions.remove(session.saved().getName());
+        String name = session.saved().getName();
+        sessions.remove(name);
+        ending.put(name, session);
         backlogs.discarded(session);
-        store.insist(database -> SessionTable.delete(database, session.id));
+        store.promise(database -> SessionTable.delete(database, session.id), () -> ending.remove(name, session));
     }
 
     long nextId() {

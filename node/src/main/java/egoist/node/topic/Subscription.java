@@ -26,13 +26,17 @@ public interface Subscription extends AutoCloseable {
      *
      * @throws IllegalArgumentException if the filter is invalid, or matches no topic that the node's setting
      *     {@code topics} lists
-     * @throws IllegalStateException if the node has too many filters
+     * @throws IllegalStateException if the node has too many filters, or the disk refuses the change of a session
      */
     default void add(String filter, CatchUp catchUp) {
         throw new UnsupportedOperationException("this subscription has a fixed filter");
     }
 
-    /** Removes a filter, and returns whether it was present. Its unread messages remain. */
+    /**
+     * Removes a filter, and returns whether it was present. Its unread messages remain.
+     *
+     * @throws IllegalStateException if the disk refuses the change of a session
+     */
     default boolean remove(String filter) {
         throw new UnsupportedOperationException("this subscription has a fixed filter");
     }
@@ -47,7 +51,7 @@ public interface Subscription extends AutoCloseable {
 
     /**
      * Lets a session, a persistent subscription, delete everything that has been read so far. Without a session, this
-     * has no effect.
+     * has no effect. It does not wait for the disk, so the items come again if the node restarts before recording it.
      */
     default void acknowledge() {}
 

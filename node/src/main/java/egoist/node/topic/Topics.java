@@ -134,7 +134,7 @@ public interface Topics {
      *
      * @param catchUp applies to the filters that are new to the session
      * @throws IllegalArgumentException also if the name is invalid or the store is off
-     * @throws IllegalStateException also if the session is in use
+     * @throws IllegalStateException also if the session is in use, or the disk refuses a new session or new filters
      */
     default Subscription subscribe(String session, List<String> filters, CatchUp catchUp) {
         throw new IllegalStateException("this node has no sessions");
@@ -143,7 +143,7 @@ public interface Topics {
     /**
      * Deletes a session with its messages, if it exists.
      *
-     * @throws IllegalStateException if it is in use
+     * @throws IllegalStateException if it is in use, or the disk refuses the change
      */
     default void endSession(String name) {}
 

@@ -47,7 +47,7 @@ public final class FuzzedMqtt {
 
     /** Reads a connection as the server does, and returns the number of packets if it ends after one of them. */
     public static int read(byte[] bytes) throws IOException {
-        ClientSocket socket = new ClientSocket(new Recorded(bytes), CONTEXT, () -> {});
+        ClientSocket socket = new ClientSocket(new Recorded(bytes), CONTEXT, () -> {}, cause -> {});
         Codec codec = new Codec();
         int packets = 0;
         try {

@@ -2,6 +2,7 @@ package egoist.node.mqtt;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.rig.Await;
 import egoist.node.rig.Effort;
@@ -208,16 +209,14 @@ class MqttLimitsTest extends OneServer {
     }
 
     @Test
-    void absentSessionsKeepOutOnlyNewSessionsAndConnectionsHaveTheirOwnLimit() throws Exception {
+    void absentSessionsKeepOutOnlyNewSubscriptionsAndConnectionsHaveTheirOwnLimit() throws Exception {
         rig.server.follow(MqttRig.settings(2, false));
         for (String id : List.of("older", "newer")) {
             rig.resume(id, false).subscribe("t", 1).close();
             rig.awaitClients(0);
         }
-        rig.open()
-                .send("10 'MQTT' 04 c0 0000 'third' 'u' 'secret'")
-                .expect("20 00 03")
-                .expectClosed();
+        rig.resume("third", false).send("82 0001 't' 01").expect("90 0001 80").close();
+        rig.awaitClients(0);
         Await.until("the advice", () -> rig.log.toString().contains("egoist node consumers --end-away"), () -> rig.log);
         rig.connect("clean").ping();
         rig.resume("older", true);
@@ -225,9 +224,50 @@ class MqttLimitsTest extends OneServer {
                 .send("10 'MQTT' 04 c0 0000 'newer' 'u' 'secret'")
                 .expect("20 00 03")
                 .expectClosed();
+        assertEquals(List.of("mqtt.clients", "mqtt.sessions"), reachedLimits());
         rig.connect("clean").close(); // a takeover needs no further room
         rig.awaitClients(1);
-        rig.resume("newer", true);
+        rig.resume("newer", true).send("a2 0001 't'").expect("b0 0001").close();
+        rig.awaitClients(1);
+        assertEquals(List.of(), reachedLimits());
+        rig.resume("third", true).subscribe("t", 1);
+    }
+
+    private List<String> reachedLimits() {
+        rig.server.poll();
+        return rig.problems.current().stream()
+                .map(problem -> problem.text().replaceAll(" .*", ""))
+                .toList();
+    }
+
+    @Test
+    void clientsWithRandomIdsLockOutNeitherAPublisherNorASubscriber() throws Exception {
+        int limit = 4;
+        rig.server.follow(MqttRig.settings(limit, false));
+        rig.resume("hub", false).subscribe("home/#", 1).close();
+        Random random = new Random(1);
+        for (int number = 0; number < 60; number++) {
+            rig.awaitClients(0);
+            try (RawClient stray = rig.resume("page-" + number, false)) {
+                switch (random.nextInt(3)) {
+                    case 0 -> stray.send("82 0001 't' 01").expectStart("90 0001");
+                    case 1 ->
+                        stray.send("34 'sensors/stray' 0001 <never released>").expect("50 0001");
+                    default -> stray.ping();
+                }
+            }
+            if (random.nextInt(6) == 0) {
+                rig.connect5("sensor", "05 1100000e10")
+                        .send("32 'sensors/a' 0001 00 <21>")
+                        .expect("40 0001")
+                        .close();
+                rig.resume("hub", true).subscribe("home/#", 1).close();
+            }
+        }
+        assertEquals(
+                List.of("mqtt.sessions"),
+                reachedLimits().stream().filter("mqtt.sessions"::equals).toList());
+        assertTrue(rig.server.status().sessions() <= 3 * limit, rig.server.status()::toString);
     }
 
     @Test

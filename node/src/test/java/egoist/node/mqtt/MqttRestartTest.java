@@ -178,15 +178,38 @@ class MqttRestartTest {
     void nothingIsAcknowledgedThatTheDiskHasRefused() throws Exception {
         Files.createDirectories(folder.resolve("n1/messages.db/in the way"));
         start();
-        RawClient reader = rig.resume("reader", false).subscribe("t", 0);
+        RawClient reader = rig.connect("reader").subscribe("t", 0);
         rig.connect("old").send("32 't' 0001 <a>").expectClosed();
-        RawClient writer = rig.connect5("new", FOR_AN_HOUR);
+        rig.open()
+                .send("10 'MQTT' 04 c0 0000 'persistent' 'u' 'secret'")
+                .expect("20 00 03")
+                .expectClosed();
+        RawClient writer = rig.connect5("new", "00");
         for (int attempt = 0; attempt < 2; attempt++) {
             writer.send("34 't' 0001 00 <b>").expectStart("50 0001 80");
         }
         writer.send("30 't' 00 <c>");
         reader.expect("30 't' <c>");
-        assertEquals(3, rig.server.status().rejected().get("not-stored"));
+        assertEquals(4, rig.server.status().rejected().get("not-stored"));
+    }
+
+    @Test
+    void whileTheDiskFailsStoredMessagesGoOutWithQos1AndWaitWithQos2() throws Exception {
+        start();
+        rig.resume("valve", false).subscribe("t", 2).close();
+        rig.resume("recorder", false).subscribe("t", 1).close();
+        rig.awaitClients(0);
+        RawClient writer =
+                rig.connect5("writer", "00").send("34 't' 0001 00 <a>").expect("50 0001");
+        rig.context.topics.sync().get();
+        Path file = rig.node.settings().dataDirectory().resolve("messages.db");
+        Path away = Files.move(file, folder.resolve("away"));
+        writer.send("34 't' 0002 00 <b>").expectStart("50 0002 80");
+        RawClient valve = rig.resume("valve", true).subscribe("t", 2);
+        rig.resume("recorder", true).expect("32 't' 0001 <a>").subscribe("t", 1);
+        valve.ping();
+        Files.move(away, file);
+        valve.expect("34 't' 0001 <a>");
     }
 
     @Test

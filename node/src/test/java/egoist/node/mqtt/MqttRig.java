@@ -10,6 +10,7 @@ import egoist.node.identity.Credentials;
 import egoist.node.identity.DenyList;
 import egoist.node.identity.Identity;
 import egoist.node.identity.OverlayKeys;
+import egoist.node.monitor.Problems;
 import egoist.node.pubsub.NodeTopics;
 import egoist.node.rig.Await;
 import egoist.node.rig.Loopback;
@@ -34,6 +35,7 @@ final class MqttRig implements AutoCloseable {
     final ServerContext context;
     final MqttServer server;
     final List<String> log = new CopyOnWriteArrayList<>();
+    final Problems problems = new Problems(event -> log.add(event.detail()));
     private final AtomicLong nanos = new AtomicLong(System.nanoTime());
     private final AtomicLong advancedMillis = new AtomicLong();
     private final List<RawClient> clients = new ArrayList<>();
@@ -46,7 +48,7 @@ final class MqttRig implements AutoCloseable {
                 node.id().toString(),
                 settings,
                 (NodeTopics) node.topics(),
-                event -> log.add(event.detail()),
+                problems,
                 nanos::get,
                 () -> System.currentTimeMillis() + advancedMillis.get(),
                 0);

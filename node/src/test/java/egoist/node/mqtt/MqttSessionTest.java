@@ -219,7 +219,7 @@ class MqttSessionTest extends OneServer {
     }
 
     @Test
-    void refusesANewSessionRatherThanEndOneThatHoldsAMessage() throws Exception {
+    void refusesANewSubscriptionRatherThanEndASessionThatHoldsAMessage() throws Exception {
         rig.server.follow(MqttRig.settings(2, false));
         rig.resume("recorder", false).subscribe("t", 1).close();
         rig.awaitClients(0);
@@ -228,8 +228,9 @@ class MqttSessionTest extends OneServer {
         rig.awaitClients(0);
         node.topics().publishDurably("t", new byte[] {'a'}).get();
         awaitDelivery();
-        rig.resume("third", false).ping(); // replaces the session without a subscription
-        rig.open().send("10 'MQTT' 04 c0 0000 'fourth' 'u' 'secret'").expect("20 00 03");
+        rig.resume("third", false).subscribe("t", 1).close();
+        rig.resume("fourth", false).send("82 0001 't' 01").expect("90 0001 80").close();
+        rig.awaitClients(0);
         rig.resume("recorder", true).expect("32 't' 0001 <a>");
     }
 

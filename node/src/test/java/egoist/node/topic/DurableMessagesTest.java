@@ -12,6 +12,7 @@ import egoist.node.files.SetupLock;
 import egoist.node.pubsub.NodeTopics;
 import egoist.node.pubsub.SourceLag;
 import egoist.node.pubsub.StoreConsumers;
+import egoist.node.pubsub.store.NotStored;
 import egoist.node.rig.Await;
 import egoist.node.rig.LocalOverlay;
 import egoist.node.stream.rule.TopicRules;
@@ -104,6 +105,22 @@ class DurableMessagesTest {
             publish(source, "1");
             StoreConsumers consumers = ((NodeTopics) source.topics()).consumers();
             assertEquals(1, consumers.list().get().get(0).messages());
+        }
+    }
+
+    @Test
+    void forgettingAMemberIsNotConfirmedWhileTheDiskFails() throws Exception {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
+            Node source = start(overlay, 0, "");
+            Node hub = start(overlay, 1, "meter from n0");
+            StoreConsumers consumers = ((NodeTopics) source.topics()).consumers();
+            publish(source, "1");
+            Await.until("the consumer", () -> !consumers.list().get().isEmpty(), () -> overlay.log);
+            overlay.crash(hub);
+            Await.until(
+                    "the member's absence", () -> consumers.list().get().get(0).away() != null, () -> overlay.log);
+            Files.delete(directory.resolve("n0/messages.db"));
+            assertThrows(NotStored.class, () -> source.forgetName("n1"));
         }
     }
 

@@ -7,9 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * database file is not created until the first write. Thread-safe.
  */
 public final class Store {
+    /** How long a single request, such as that of a command, waits for the disk. */
+    public static final Duration REQUEST_WAIT = Duration.ofSeconds(10);
+
     /** Bounds the memory while the disk fails. */
     private static final int MAX_REPEATED = 100_000;
 
@@ -103,8 +112,13 @@ public final class Store {
      */
     public interface Outcome extends Consumer<@Nullable IOException> {}
 
-    /** Without an outcome, a write is repeated until it succeeds. */
-    private record Write(Work work, @Nullable Outcome outcome) {}
+    /**
+     * Without an outcome, a write is repeated until it succeeds.
+     *
+     * @param saved runs when such a write has succeeded
+     */
+    private record Write(
+            Work work, @Nullable Outcome outcome, @Nullable Runnable saved) {}
 
     /** @param owner names the node's identity and its overlay */
     public Store(Path directory, boolean enabled, String owner, Host host) {
@@ -218,14 +232,24 @@ public final class Store {
 
     /** Queues a write. Outcomes come in the order of the calls, after the sync. */
     public void write(Work work, Outcome outcome) {
-        if (!add(new Write(work, outcome))) {
+        if (!add(new Write(work, outcome, null))) {
             outcome.accept(new IOException(enabled ? "the node has stopped" : "messages.store is false"));
         }
     }
 
     /** Queues a small write that is repeated until it succeeds, still ahead of all later ones. */
     public void insist(Work work) {
-        add(new Write(work, null));
+        add(new Write(work, null, null));
+    }
+
+    /**
+     * Like {@link #insist}, for a change that will be confirmed to a client. It is never dropped to save memory, because
+     * {@link #requireWritable} keeps such changes few.
+     *
+     * @param saved runs on the store's thread once the change is on the disk
+     */
+    public void promise(Work work, Runnable saved) {
+        add(new Write(work, null, saved));
     }
 
     private synchronized boolean add(Write write) {
@@ -244,6 +268,38 @@ public final class Store {
         CompletableFuture<Void> synced = new CompletableFuture<>();
         write(unused -> {}, failure -> complete(synced, failure));
         return synced;
+    }
+
+    /** Refuses a change that could not be confirmed. Throws {@link NotStored} while the disk is known to fail. */
+    public void requireWritable() {
+        StoreFailure cause = unreadable != null ? unreadable : failing;
+        if (cause != null) {
+            throw new NotStored(String.valueOf(cause.getMessage()));
+        }
+    }
+
+    /** Waits until all earlier writes are on the disk, or throws {@link NotStored}. Every confirmation of a change follows it. */
+    public void awaitSync(Duration timeout) {
+        try {
+            await(sync(), timeout);
+        } catch (NotStored e) {
+            throw new NotStored("the change is not on the disk, so a restart may undo it; " + e.getMessage());
+        }
+    }
+
+    /** Waits for work of the store's thread, or throws {@link NotStored}. */
+    public static <T> T await(Future<T> work, Duration timeout) {
+        try {
+            return work.get(timeout.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw new NotStored(
+                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+        } catch (TimeoutException e) {
+            throw new NotStored("the disk has not answered in " + timeout.toSeconds() + " s");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new NotStored("the wait for the disk was interrupted");
+        }
     }
 
     public static void complete(CompletableFuture<Void> future, @Nullable IOException failure) {
@@ -320,16 +376,15 @@ public final class Store {
         } while (failure != null && !failure.passing && current[0] >= 0);
         claimed |= failure == null;
         exists |= claimed;
-        repeated = failure == null
-                ? List.of()
-                : group.stream()
-                        .filter(write -> write.outcome == null)
-                        .limit(MAX_REPEATED)
-                        .toList();
+        repeated = new ArrayList<>();
         for (int i = 0; i < group.size(); i++) {
-            Outcome outcome = group.get(i).outcome;
-            if (outcome != null) {
-                report(outcome, failures[i] != null ? failures[i] : failure);
+            Write write = group.get(i);
+            if (write.outcome != null) {
+                report(write.outcome, failures[i] != null ? failures[i] : failure);
+            } else if (failure != null && (write.saved != null || repeated.size() < MAX_REPEATED)) {
+                repeated.add(write);
+            } else if (write.saved != null && failures[i] == null) {
+                write.saved.run();
             }
         }
     }

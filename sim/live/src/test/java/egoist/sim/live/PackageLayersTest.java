@@ -69,7 +69,8 @@ class PackageLayersTest {
         node.identity
         node.stream.rule
         node.view+node.LinkRules node.NodeSettings
-        node.runtime node.monitor
+        node.runtime
+        node.monitor
         node.driver node.state node.transport.socket
         node.transport.member
         node.transport.frame
