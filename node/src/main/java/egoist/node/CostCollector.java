@@ -99,14 +99,21 @@ final class CostCollector {
         }
         targets = parts;
         costs.clear();
-        Arrays.stream(ids).filter(id -> id > 0).forEach(next::add);
+        // With a partial view, this node too must first measure its row.
+        Arrays.stream(ids)
+                .filter(id -> id > 0 || (id == 0 && transport.hasPartialView()))
+                .forEach(next::add);
         endedNanos = System.nanoTime();
     }
 
     private void ask(int member, int attempt) {
         asked.put(member, new Asked(targets.size(), System.nanoTime(), attempt));
         List<int[]> about = targets;
-        driver.run(() -> about.forEach(part -> transport.send(member, new RttVectorRequest(part))));
+        if (member == 0) {
+            about.forEach(part -> transport.measureDelays(part, delays -> heard(0, delays)));
+        } else {
+            driver.run(() -> about.forEach(part -> transport.send(member, new RttVectorRequest(part))));
+        }
     }
 
     private Map<String, Map<String, Long>> named(List<Member> present) {
@@ -115,8 +122,9 @@ final class CostCollector {
             Map<Integer, Integer> answered = costs.getOrDefault(transport.local(GlobalId.parse(from.id())), Map.of());
             Map<String, Long> row = new HashMap<>();
             for (Member to : present) {
-                long cost =
-                        from.self() ? to.cost() : answered.getOrDefault(transport.local(GlobalId.parse(to.id())), -1);
+                long cost = from.self() && !transport.hasPartialView()
+                        ? to.cost()
+                        : answered.getOrDefault(transport.local(GlobalId.parse(to.id())), -1);
                 if (cost >= 0 && !from.equals(to)) {
                     row.put(to.id(), cost);
                 }

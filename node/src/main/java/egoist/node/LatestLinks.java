@@ -2,6 +2,7 @@ package egoist.node;
 
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.route.LinkGraph;
+import egoist.protocol.PeerRecipe;
 import egoist.protocol.metric.Metrics;
 import egoist.protocol.metric.PathAlgebra;
 import java.util.List;
@@ -17,15 +18,17 @@ import org.jspecify.annotations.Nullable;
 final class LatestLinks implements Supplier<LinkGraph> {
     private final Supplier<? extends @Nullable NodeSnapshot> snapshot;
     private final PathAlgebra algebra;
+    private final boolean partialView;
     private @Nullable NodeSnapshot source;
     private LinkGraph graph = LinkGraph.EMPTY;
 
     /**
      * @param snapshot supplies the node's latest snapshot, or null before the first one
      */
-    LatestLinks(Supplier<? extends @Nullable NodeSnapshot> snapshot, String metric) {
+    LatestLinks(Supplier<? extends @Nullable NodeSnapshot> snapshot, PeerRecipe recipe) {
+        this.partialView = recipe.hasPartialView();
         this.snapshot = snapshot;
-        this.algebra = Metrics.widerIsBetter(metric) ? PathAlgebra.BOTTLENECK : PathAlgebra.ADDITIVE;
+        this.algebra = Metrics.widerIsBetter(recipe.metric()) ? PathAlgebra.BOTTLENECK : PathAlgebra.ADDITIVE;
     }
 
     @Override
@@ -34,7 +37,10 @@ final class LatestLinks implements Supplier<LinkGraph> {
         NodeSnapshot now = snapshot.get();
         if (now != null && now != source) {
             source = now;
-            graph = LinkGraph.of(algebra, now.members(), now.database(), now.links());
+            // Routes must not depend on whether somebody watches the map.
+            graph = partialView
+                    ? LinkGraph.withoutLinks(now.members())
+                    : LinkGraph.of(algebra, now.members(), now.database(), now.links());
         }
         return graph;
     }

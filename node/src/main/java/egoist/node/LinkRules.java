@@ -112,6 +112,10 @@ public final class LinkRules {
         return new LinkBias(false, (int) (added.group(1).equals("-") ? -micros : micros), 1000);
     }
 
+    boolean isEmpty() {
+        return rules.isEmpty();
+    }
+
     /** Returns whether any rule adds a duration to a cost, which is valid only with the metric delay. */
     public boolean addDelays() {
         return rules.stream().anyMatch(rule -> rule.bias.addedCost() != 0);

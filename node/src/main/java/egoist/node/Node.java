@@ -9,6 +9,7 @@ import egoist.node.monitor.Problems;
 import egoist.node.pubsub.store.Store;
 import egoist.node.state.DataDirectory;
 import egoist.node.stream.Streams;
+import egoist.node.stream.rule.Forward;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.StoreLimits;
@@ -75,8 +76,8 @@ public final class Node implements NodeView, AutoCloseable {
             DataDirectory data,
             Runnable releaseData)
             throws IOException {
-        this.settings = settings;
-        this.parts = new NodeParts(settings, store, listener, harness, data, releaseData);
+        this.settings = PartialViewSettings.fit(settings);
+        this.parts = new NodeParts(this.settings, store, listener, harness, data, releaseData);
     }
 
     /**
@@ -99,8 +100,15 @@ public final class Node implements NodeView, AutoCloseable {
         parts.transport.meet(other.parts.transport);
     }
 
-    /** Sets the operator's link rules. They take effect within one epoch, the time between two choices of links. */
+    /**
+     * Sets the operator's link rules. They take effect within one epoch, the time between two choices of links.
+     *
+     * @throws IllegalArgumentException if there are any, and the node has a partial view
+     */
     public void follow(LinkRules about) {
+        if (hasPartialView() && !about.isEmpty()) {
+            throw new IllegalArgumentException(PartialViewSettings.NO_LINK_RULES);
+        }
         parts.rules.follow(about);
     }
 
@@ -373,6 +381,23 @@ public final class Node implements NodeView, AutoCloseable {
     }
 
     @Override
+    public boolean hasPartialView() {
+        return settings.peer().hasPartialView();
+    }
+
+    @Override
+    public void fetchLinks() {
+        if (hasPartialView()) {
+            parts.snapshots.fetchLinks(parts.driver);
+        }
+    }
+
+    @Override
+    public boolean knowsAllLinks() {
+        return !hasPartialView() || parts.snapshots.now(parts.driver).hasAllLinks();
+    }
+
+    @Override
     public int ringLinks() {
         return parts.snapshots.now(parts.driver).ringLinks();
     }
@@ -421,6 +446,9 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public CompletableFuture<RouteTestResult> testRoutes(String member, RouteTestPlan plan) throws IOException {
+        if (hasPartialView() && Forward.OVERLAY.equals(plan.via())) {
+            throw new IOException(PartialViewSettings.NO_ROUTES_OVER_LINKS);
+        }
         return parts.streams.test(GlobalId.parse(member), plan);
     }
 

@@ -73,7 +73,7 @@ final class NodeParts {
             this.costCollector = new CostCollector(transport, driver);
             PeerDistances distances = new PeerDistances(transport, driver);
             toDriver.connect(driver, costCollector, distances, transport);
-            snapshots.serveTransport(settings.peer().metric());
+            snapshots.serveTransport(settings.peer());
             harness.members().forEach(transport::reserve);
             harness.attach(transport.endpoint(), driver::run);
             this.streams = NodeStreams.open(
@@ -84,7 +84,7 @@ final class NodeParts {
                     transport.messageLinks(),
                     threads,
                     action -> driver.run(() -> machine.withPeer(action)),
-                    machine.packetObservers(),
+                    machine.packetObservers(driver::run),
                     streams.sourceNames(),
                     () -> snapshots.now(driver).members());
         } catch (RuntimeException | Error e) {

@@ -6,9 +6,9 @@ import egoist.node.transport.Reach;
 import egoist.node.view.Announced;
 import egoist.node.view.Link;
 import egoist.node.view.Member;
+import egoist.protocol.NodePeer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerStatus;
-import egoist.protocol.fullview.Peer;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.Leaving;
 import egoist.protocol.metric.PathAlgebra;
@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param members all known members, this node first
  * @param links the outgoing links, then the incoming links
  * @param database the latest link-state announcement of each node
+ * @param hasAllLinks whether the database has the links of the other members, as it always does with a full view
  * @param ringLinks the number of announced links that serve only to keep the overlay connected
  * @param notReady the reason why the node is not ready, or empty
  */
@@ -50,6 +51,7 @@ record NodeSnapshot(
         List<Member> members,
         List<Link> links,
         List<Announced> database,
+        boolean hasAllLinks,
         int ringLinks,
         String notReady) {
     private static final int[] NONE = {};
@@ -65,7 +67,7 @@ record NodeSnapshot(
         for (int id : present) {
             members.add(member(id, transport, Member.State.ALIVE, -1));
         }
-        return new NodeSnapshot(status, members, List.of(), List.of(), 0, "");
+        return new NodeSnapshot(status, members, List.of(), List.of(), true, 0, "");
     }
 
     /**
@@ -74,7 +76,7 @@ record NodeSnapshot(
      * @param excluded tests whether the operator has excluded the node with a local id
      */
     static NodeSnapshot of(
-            Peer peer,
+            NodePeer peer,
             NodeTransport transport,
             NodeSettings settings,
             PeerConfig config,
@@ -87,13 +89,14 @@ record NodeSnapshot(
                 members(peer, status, transport, settings),
                 links(status, transport),
                 database(peer, status, transport),
+                peer.linksFetched(),
                 ringLinks(peer),
                 notReady(config, peer, status, transport, excluded, readiness, nowMicros));
     }
 
     private static String notReady(
             PeerConfig config,
-            Peer peer,
+            NodePeer peer,
             PeerStatus status,
             NodeTransport transport,
             IntPredicate excluded,
@@ -173,7 +176,8 @@ record NodeSnapshot(
                 transport.reach().version(global));
     }
 
-    private static List<Member> members(Peer peer, PeerStatus status, NodeTransport transport, NodeSettings settings) {
+    private static List<Member> members(
+            NodePeer peer, PeerStatus status, NodeTransport transport, NodeSettings settings) {
         List<Member> members = new ArrayList<>();
         members.add(self(transport, settings));
 
@@ -206,7 +210,7 @@ record NodeSnapshot(
         return List.copyOf(links);
     }
 
-    private static int ringLinks(Peer peer) {
+    private static int ringLinks(NodePeer peer) {
         return (int) IntStream.range(0, peer.ids())
                 .mapToObj(peer::announcement)
                 .filter(Objects::nonNull)
@@ -216,7 +220,7 @@ record NodeSnapshot(
                 .sum();
     }
 
-    private static List<Announced> database(Peer peer, PeerStatus status, NodeTransport transport) {
+    private static List<Announced> database(NodePeer peer, PeerStatus status, NodeTransport transport) {
         List<Announced> all = new ArrayList<>();
         Overlay counted = peer.countedLinks(status.members());
         for (int id = 0; id < peer.ids(); id++) {
@@ -239,7 +243,9 @@ record NodeSnapshot(
 
     /** Returns this snapshot with another reason why the node is not ready, unless that reason is empty. */
     NodeSnapshot blockedBy(String reason) {
-        return reason.isEmpty() ? this : new NodeSnapshot(peer, members, links, database, ringLinks, reason);
+        return reason.isEmpty()
+                ? this
+                : new NodeSnapshot(peer, members, links, database, hasAllLinks, ringLinks, reason);
     }
 
     /** Returns the name of the node with that global id, or an empty string if it is unknown. */

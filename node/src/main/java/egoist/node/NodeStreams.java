@@ -41,7 +41,7 @@ final class NodeStreams {
                         dispatcher::streamOpened),
                 rules::excludes,
                 dispatcher.problems()::rejection,
-                new LatestLinks(snapshot, settings.peer().metric()));
+                new LatestLinks(snapshot, settings.peer()));
     }
 
     /** Releases a name or the names that a pattern has matched, and returns whether anything was forgotten. */

@@ -10,15 +10,18 @@ import egoist.node.transport.NodeTransport;
 import egoist.node.view.NodeProblem;
 import egoist.protocol.Bootstrap;
 import egoist.protocol.Environment;
+import egoist.protocol.NodePeer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.StateMachine;
 import egoist.protocol.forwarding.dissemination.Packet;
 import egoist.protocol.fullview.Peer;
+import egoist.protocol.members.PartialNodePeer;
 import egoist.protocol.policy.Arrivals;
 import egoist.protocol.policy.PolicyHooks;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.runtime.ArrivalLog;
 import egoist.protocol.random.SplitMix64;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +29,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -33,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates and holds the protocol state machine that a node runs. For an ordinary node, the state machine is a
- * {@link Peer}, which measures the network and chooses links. If the node is configured to log its inputs for a later
+ * {@link Peer} or, with a partial view, a {@link PartialNodePeer}. It measures the network and chooses links. If the node is configured to log its inputs for a later
  * replay, the peer is wrapped in a {@link JournaledPeer}. For a bootstrap node, the state machine is a
  * {@link Bootstrap}, which only gives joining nodes a list of members.
  *
@@ -48,10 +52,12 @@ final class OwnMachine {
     private final @Nullable JournalFile journal;
     private volatile Policy policy;
     private @Nullable JournaledPeer journaled;
-    private @Nullable Peer peer;
+    private @Nullable NodePeer peer;
     private @Nullable Bootstrap roster;
     /** The local ids of the peer's incoming and outgoing neighbours at the last snapshot. */
     private int[] neighbours = {};
+
+    private boolean hadAllLinks;
 
     /**
      * A policy and its number of links k, with the settings that are derived from them.
@@ -139,27 +145,38 @@ final class OwnMachine {
             peer = made.peer();
             return made;
         }
-        Peer made = new Peer(
-                0, policy.config.withRing(transport::place).withBias(rules::bias), environment, new SplitMix64(seed));
+        PeerConfig config = policy.config.withRing(transport::place);
+        NodePeer made = config.viewing().partial()
+                ? new PartialNodePeer(0, config, environment, new SplitMix64(seed), transport::isDialable)
+                : new Peer(0, config.withBias(rules::bias), environment, new SplitMix64(seed));
         peer = made;
         return made;
     }
 
     /**
-     * Returns whether the peer's neighbours have changed since the last snapshot. Must be called on the peer's thread.
+     * Returns whether the peer has other neighbours than at the last snapshot, or has fetched the members' links since. Must be called on the peer's thread.
      */
     boolean hasOtherLinks() {
-        Peer now = peer;
-        return now != null && !Arrays.equals(neighbours, now.floodTargets());
+        NodePeer now = peer;
+        return now != null && (!Arrays.equals(neighbours, now.floodTargets()) || hadAllLinks != now.linksFetched());
     }
 
-    /** Returns the observers that must see the packets of published messages. */
-    List<PacketObserver> packetObservers() {
+    /**
+     * Returns the observers that must see the packets of published messages.
+     *
+     * @param peerThread runs an action on the peer's thread
+     */
+    List<PacketObserver> packetObservers(Executor peerThread) {
         PacketObserver scoring = new PacketObserver() {
             @Override
             public void received(int from, Packet packet) {
                 DeliveryScores scores = policy.scores;
-                if (scores != null) {
+                if (scores != null
+                        && transport.hasPartialView()) { // that peer keeps the arrivals itself, as in a simulation
+                    ArrivalLog.messageIn(packet, 0)
+                            .ifPresent(
+                                    message -> peerThread.execute(() -> withPeer(own -> own.delivered(from, message))));
+                } else if (scores != null) {
                     scores.received(from, packet);
                 }
             }
@@ -185,7 +202,7 @@ final class OwnMachine {
     }
 
     private WiringProblem withDeliveries(WiringProblem problem, @Nullable DeliveryScores scores) {
-        return scores == null || peer == null
+        return scores == null || peer == null || transport.hasPartialView()
                 ? problem
                 : scores.addTo(problem, peer.neighbourSet(neighbour -> true).ids());
     }
@@ -214,7 +231,7 @@ final class OwnMachine {
     }
 
     /** Passes the peer to an action, unless this is a bootstrap node. Must be called on the peer's thread. */
-    void withPeer(Consumer<Peer> action) {
+    void withPeer(Consumer<NodePeer> action) {
         if (peer != null) {
             action.accept(peer);
         }
@@ -222,9 +239,10 @@ final class OwnMachine {
 
     /** Takes a snapshot of the state machine. Must be called on the peer's thread. */
     NodeSnapshot snapshot(Readiness readiness, long nowMicros) {
-        Peer current = peer;
+        NodePeer current = peer;
         if (current != null) {
             neighbours = current.floodTargets();
+            hadAllLinks = current.linksFetched();
             return NodeSnapshot.of(
                     current,
                     transport,

@@ -52,7 +52,7 @@ final class Readiness {
             missing = wasReady ? "it has lost all members it knew" : "it has not found a member yet";
         } else if (links < wanted) {
             missing = "it has " + links + " of " + wanted + " links";
-        } else if (status.measured() < others) {
+        } else if (status.measured() < others && !config.viewing().partial()) {
             missing = "it has measured " + status.measured() + " of " + ErrorWording.count(others, "member");
         }
         if (links > 0 || (wanted == 0 && others > 0)) {

@@ -9,9 +9,13 @@ import egoist.node.topic.Connectivity;
 import egoist.node.transport.NodeTransport;
 import egoist.node.view.LocalHealth;
 import egoist.node.view.NodeStatus;
+import egoist.protocol.NodePeer;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.overlay.OverlayEvent;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -37,6 +41,9 @@ final class SnapshotKeeper {
 
     /** The timeout for the first snapshot, long enough for the peer's thread to start on a busy machine. */
     private static final long FIRST_SNAPSHOT_SECONDS = 10;
+
+    /** Shorter than the time for which commands wait for the API. */
+    private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(3);
 
     private final long expiryMicros;
     private final OwnMachine machine;
@@ -100,9 +107,11 @@ final class SnapshotKeeper {
         NodeSnapshot before = latest;
         latest = now;
         transport.forgetSighted(now.members());
+        if (transport.hasPartialView()) { // a policy that ignores delays would leave each link at its first cost
+            machine.withPeer(peer -> Arrays.stream(peer.floodTargets()).forEach(transport::refreshRoundTrip));
+        }
         transport.losses().leaving(now.leaving());
-        machine.withPeer(peer ->
-                transport.losses().update(now.alive(), now.isLeaving() ? now.alive() : now.withPath(), now.left()));
+        machine.withPeer(peer -> transport.losses().update(now.alive(), withPath(now), now.left()));
         machine.withPeer(peer -> {
             Map<String, LinkSettings> stated = linkSettings();
             dispatcher.problems(
@@ -113,6 +122,17 @@ final class SnapshotKeeper {
             dispatcher.changed(before, now);
         }
         return now;
+    }
+
+    /** With a partial view, news of the living members comes over the links, so any link stands for a path to them. */
+    private Set<String> withPath(NodeSnapshot now) {
+        if (now.isLeaving()) {
+            return now.alive();
+        }
+        if (transport.hasPartialView()) {
+            return now.links().isEmpty() ? Set.of() : now.alive();
+        }
+        return now.withPath();
     }
 
     /** Returns how each member chooses its links, by id. */
@@ -144,9 +164,9 @@ final class SnapshotKeeper {
     }
 
     /** Lets the transport find unused local ids and paths of links in the snapshots, without ever waiting for one. */
-    void serveTransport(String metric) {
+    void serveTransport(PeerRecipe recipe) {
         transport.reuse(this::isUnknown);
-        LatestLinks links = new LatestLinks(() -> latest, metric);
+        LatestLinks links = new LatestLinks(() -> latest, recipe);
         transport.searchPathsWith(links::relaysTo, () -> links.get().firstRelays());
     }
 
@@ -165,6 +185,16 @@ final class SnapshotKeeper {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    /** Makes a peer with a partial view ask all members for their links, and waits for a snapshot that has them. */
+    void fetchLinks(PeerDriver driver) {
+        driver.run(() -> machine.withPeer(NodePeer::watchLinks));
+        try {
+            var unused = Readiness.await(() -> now(driver).hasAllLinks(), FETCH_TIMEOUT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -5,6 +5,8 @@ import egoist.node.runtime.PeerInput;
 import egoist.node.transport.NodeTransport;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.RttVector;
+import egoist.protocol.message.RttVectorRequest;
+import egoist.protocol.message.ViewMessage;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,7 @@ final class ToDriver implements PeerInput {
     private volatile @Nullable PeerDriver driver;
     private volatile @Nullable CostCollector costCollector;
     private volatile @Nullable PeerDistances distances;
+    private volatile @Nullable NodeTransport transport;
 
     ToDriver(EventDispatcher dispatcher) {
         this.dispatcher = dispatcher;
@@ -31,8 +34,9 @@ final class ToDriver implements PeerInput {
      * Starts forwarding inputs to the driver. A member's reported link costs go to {@code ofStreams} if they answer one of its
      * requests for choosing relays, and otherwise to the {@link CostCollector}, which collects costs for the API.
      */
-    void connect(PeerDriver made, CostCollector asking, PeerDistances ofStreams, NodeTransport transport) {
-        ids = transport::text;
+    void connect(PeerDriver made, CostCollector asking, PeerDistances ofStreams, NodeTransport network) {
+        ids = network::text;
+        transport = network;
         distances = ofStreams;
         costCollector = asking;
         driver = made;
@@ -42,13 +46,27 @@ final class ToDriver implements PeerInput {
     public void message(int from, Message message) {
         PeerDriver made = driver;
         CostCollector asking = costCollector;
+        NodeTransport network = transport;
         if (message instanceof RttVector answer && asking != null) {
             PeerDistances ofStreams = distances;
             if (ofStreams == null || !ofStreams.answered(from, answer)) {
                 asking.heard(from, answer);
             }
+        } else if (made != null
+                && message instanceof RttVectorRequest request
+                && network != null
+                && network.hasPartialView()) {
+            network.measureDelays(request.targets(), delays -> made.run(() -> network.send(from, delays)));
         } else if (made != null) {
             made.message(from, message);
+        }
+    }
+
+    @Override
+    public void surveyed(int from, ViewMessage reply) {
+        PeerDriver made = driver;
+        if (made != null) {
+            made.surveyed(from, reply);
         }
     }
 

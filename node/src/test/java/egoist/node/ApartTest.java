@@ -116,7 +116,7 @@ class ApartTest {
                 .map(id -> new Member(id, id, "", Member.State.ALIVE, id.equals("a"), -1, -1, "none"))
                 .toList();
         List<Announced> chain = List.of(link("a", "b", 1), link("b", "c", 1), link("c", "d", -1));
-        return new NodeSnapshot(null, members, List.of(open), chain, 0, "").withPath();
+        return new NodeSnapshot(null, members, List.of(open), chain, true, 0, "").withPath();
     }
 
     private static Announced link(String from, String to, int counted) {

@@ -68,15 +68,17 @@ final class ConfigOptions implements ConfigSource {
         for (NodeFormat.Setting setting : NodeFormat.settings()) {
             String value =
                     setting.defaultValue().isEmpty() ? "" : " (default: " + defaultIn(command.name(), setting) + ")";
-            command.addOption(OptionSpec.builder(setting.flag())
-                    .type(String.class)
-                    .paramLabel("VALUE")
-                    .arity(switches.contains(setting.path()) ? "0..1" : "1")
-                    .fallbackValue("true")
-                    .hidden(setting.path().contains(".")
-                            || (command.name().equals("deploy") && !NodeFormat.choosesLinks(setting.path())))
-                    .description((setting.description() + value).replace("%", "%%"))
-                    .build());
+            boolean isView = setting.path().equals(NodeFormat.VIEW);
+            command.addOption(
+                    OptionSpec.builder(isView ? new String[] {"--view", setting.flag()} : new String[] {setting.flag()})
+                            .type(String.class)
+                            .paramLabel("VALUE")
+                            .arity(switches.contains(setting.path()) ? "0..1" : "1")
+                            .fallbackValue("true")
+                            .hidden((setting.path().contains(".") && !isView)
+                                    || (command.name().equals("deploy") && !NodeFormat.choosesLinks(setting.path())))
+                            .description((setting.description() + value).replace("%", "%%"))
+                            .build());
         }
     }
 
@@ -88,7 +90,7 @@ final class ConfigOptions implements ConfigSource {
             case "invite --policy" ->
                 DegreeNotes.RECOMMENDED_POLICY + ", or " + setting.defaultValue()
                         + " with another metric or a k below 4";
-            case "join --k", "join --policy", "join --metric" -> "the inviter's";
+            case "join --k", "join --policy", "join --metric", "join --protocol.view" -> "the inviter's";
             case "deploy --k", "deploy --policy" -> "the overlay's present one";
             default -> setting.defaultValue();
         };

@@ -68,7 +68,8 @@ import tools.jackson.databind.JsonNode;
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 final class DeployCommand implements Callable<Integer> {
     /** The settings that locate the overlay. Any other would look as if it were deployed. */
-    private static final String LOCATING = "name|listen|data-dir|(api|overlay|security|http-proxy)\\..*";
+    private static final String LOCATING =
+            "name|listen|data-dir|protocol\\.view|(api|overlay|security|http-proxy)\\..*";
 
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
     private static final long PAUSE_MILLIS = 500;
@@ -148,7 +149,7 @@ final class DeployCommand implements Callable<Integer> {
         if (given.isEmpty() != check) {
             throw new UserError("give either the --policy or --k to deploy, or --check");
         }
-        DeploymentPlan.read(given);
+        DeploymentPlan.check(given);
         return given;
     }
 
@@ -227,7 +228,7 @@ final class DeployCommand implements Callable<Integer> {
         String danger = force ? null : plan.danger().orElse(null);
         if (danger != null) {
             throw new UserError("this may leave members behind a NAT or firewall without links: " + danger + ". Choose "
-                    + DegreeNotes.RECOMMENDED_POLICY + ", or add --force");
+                    + DegreeNotes.recommendedPolicy(plan.recipe()) + ", or add --force");
         }
         DegreeNotes.of(plan.recipe()).forEach(note -> say("note: " + note));
         return local.deploy(plan, data);

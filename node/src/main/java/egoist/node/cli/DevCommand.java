@@ -9,6 +9,7 @@ import egoist.io.FileTrouble;
 import egoist.io.Shell;
 import egoist.node.Endpoint;
 import egoist.node.Node;
+import egoist.node.PartialViewSettings;
 import egoist.node.client.NodePresence;
 import egoist.node.config.ConfigSource;
 import egoist.node.config.NodeConfig;
@@ -63,6 +64,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "  egoist node dev",
             "  egoist node dev --nodes 12 --policy k-random",
+            "  egoist node dev --nodes 20 --view partial --policy bitcoin",
             "  egoist node dev --nodes 12 --k 4 --api-port 0",
             "  egoist node dev crash n3"
         })
@@ -104,12 +106,20 @@ final class DevCommand implements Callable<Integer> {
     private String epoch;
 
     @Option(
+            names = "--view",
+            paramLabel = "VIEW",
+            defaultValue = "full",
+            description = "With full, each node knows all links; with partial, only a sample of the members, as in the"
+                    + " simulation of thousands (default: ${DEFAULT-VALUE}).")
+    private String view;
+
+    @Option(
             names = "--policy",
             paramLabel = "POLICY",
-            defaultValue = DegreeNotes.RECOMMENDED_POLICY,
             description = "Policy that chooses the links: a name, a script, a Java file, a jar, or a scenario's entry"
-                    + " with options (default: ${DEFAULT-VALUE}).")
-    private String policy;
+                    + " with options (default: " + DegreeNotes.RECOMMENDED_POLICY + ", or " + PartialViewSettings.POLICY
+                    + " with a partial view).")
+    private @Nullable String policy;
 
     @Option(
             names = "--api-port",
@@ -249,7 +259,8 @@ final class DevCommand implements Callable<Integer> {
                     "a bootstrap node and " + nodes + " nodes run on 127.0.0.1, k " + degree() + ", epoch " + epoch);
             out.println("  live map  http://" + address + "/");
             out.println("  a page    " + streams.address() + " of n2, by n1's fastest route");
-            out.println("            " + streams.pinnedAddress() + " the same, along the links");
+            streams.pinnedAddress()
+                    .ifPresent(pinned -> out.println("            " + pinned + " the same, along the links"));
             out.println("  messages  " + messages.text());
             out.println("  files     " + folder.path());
             String apiOption = api.port() == NodeFormat.API_PORT && !hasRealNode() ? "" : " --api " + address;
@@ -311,8 +322,11 @@ final class DevCommand implements Callable<Integer> {
         // The variables of a real node on this machine must not affect the demonstration overlay.
         Map<String, String> environment = new HashMap<>(System.getenv());
         NodeFormat.settings().forEach(setting -> environment.remove(setting.variable()));
-        PeerRecipe given = ConfigSource.valid(new NodeConfigReader(environment)
-                        .read(null, List.of(GivenSetting.flag("--policy", "policy", policy))))
+        String usual = view.equals("partial") ? PartialViewSettings.POLICY : DegreeNotes.RECOMMENDED_POLICY;
+        List<GivenSetting> flags = List.of(
+                GivenSetting.flag("--view", NodeFormat.VIEW, view),
+                GivenSetting.flag("--policy", "policy", Objects.requireNonNullElse(policy, usual)));
+        PeerRecipe given = ConfigSource.valid(new NodeConfigReader(environment).read(null, flags))
                 .recipe();
         try {
             PeerRecipe recipe = new PeerRecipe(
@@ -326,6 +340,7 @@ final class DevCommand implements Callable<Integer> {
                     .with("path-probe", "0s")
                     .with("boot-delay", "2s")
                     .with("repair", "immediate");
+            recipe = given.hasPartialView() ? recipe.with("view", view) : recipe;
             recipe.config();
             DegreeNotes.of(recipe)
                     .forEach(note -> Terminal.say(spec.commandLine().getErr(), "note: " + note));

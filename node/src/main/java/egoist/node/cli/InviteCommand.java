@@ -299,7 +299,9 @@ final class InviteCommand implements Callable<Integer> {
         err().println("created overlay " + config.overlay() + " as " + config.name() + "; other machines must reach"
                 + " its TCP and UDP port " + config.listen().port());
         Terminal.say(
-                err(), "its tokens pass on " + LinkSettings.of(config.recipe()).text());
+                err(),
+                "its tokens pass on " + LinkSettings.of(config.recipe()).text()
+                        + (config.recipe().hasPartialView() ? ", with a partial view" : ""));
         DegreeNotes.of(config.recipe()).forEach(note -> Terminal.say(err(), "note: " + note));
         setup.report();
         print(token);

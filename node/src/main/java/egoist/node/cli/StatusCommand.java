@@ -199,6 +199,11 @@ final class StatusCommand extends Reading {
                             + status.path("outLinks").asInt()
                             + " links, which the policy did not choose; it keeps the overlay connected");
         }
+        if (status.path("view").asString("full").equals("partial")) {
+            line(out, "members", status.path("members").asString());
+            line(out, "view", "partial; 'egoist node routes' asks the members for their links");
+            return;
+        }
         line(
                 out,
                 "members",

@@ -3,6 +3,7 @@ package egoist.node.config;
 import egoist.config.Nearest;
 import egoist.config.YamlEditor;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +28,16 @@ final class EssentialSettings {
                 .toList();
         String key = top(path);
         return KEYS.contains(all.contains(key) ? key : Nearest.of(key, all).orElse(""));
+    }
+
+    /** Returns whether a file's text chooses a partial view, even if its other settings are not valid YAML. */
+    static boolean hasPartialView(String text) {
+        try {
+            String protocol = of(text, path -> top(path).equals("protocol"));
+            return new YamlEditor(protocol).get(NodeFormat.VIEW).equals(Optional.of("partial"));
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     private static String top(String path) {

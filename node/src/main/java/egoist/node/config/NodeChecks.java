@@ -11,8 +11,6 @@ import egoist.node.address.OwnEndpoints;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
 import egoist.protocol.parameter.Parameters;
-import egoist.protocol.policy.WiringPolicy;
-import egoist.protocol.policy.runtime.Budgeted;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -46,7 +44,7 @@ final class NodeChecks {
                 "the password and the messages would cross the network unencrypted");
         checks.security(root);
         checks.links(root);
-        checks.policy(root);
+        checks.problems.addAll(PartialViewChecks.problems(root));
         checks.stream(root, "expose", StreamRules::exposed);
         checks.stream(root, "forward", StreamRules::forwards);
         checks.stream(root, "socks", StreamRules::proxy);
@@ -132,12 +130,6 @@ final class NodeChecks {
             } catch (IllegalArgumentException e) {
                 add(root, key, String.valueOf(e.getMessage()));
             }
-        }
-    }
-
-    private void policy(Section root) {
-        if (root.sound("policy") && Budgeted.kbpsOf(root.made("policy", NodeFormat.POLICIES, WiringPolicy.class)) > 0) {
-            add(root, "policy", "'budget-kbps' must be 0: only the simulator's peers with partial views keep a budget");
         }
     }
 

@@ -56,8 +56,19 @@ public final class NodeConfigReader {
 
     private NodeConfigReader(Map<String, String> environment, NodePrograms programs) {
         this.environment = Map.copyOf(environment);
-        this.reader =
-                new ConfigReader(NodeFormat.format(programs), NodeChecks::problems).withShorthands(NodeFormat.LISTS);
+        this.reader = new ConfigReader(NodeFormat.format(programs), new Checks()).withShorthands(NodeFormat.LISTS);
+    }
+
+    private static final class Checks implements ConfigReader.CrossCheck {
+        @Override
+        public List<Problem> problems(Section root) {
+            return NodeChecks.problems(root);
+        }
+
+        @Override
+        public Map<String, Object> fittedDefaults(Section root) {
+            return PartialViewChecks.defaults(root);
+        }
     }
 
     /** Returns a reader that does not start a user's programs. Its configurations can locate a node, but not run one. */
@@ -95,7 +106,14 @@ public final class NodeConfigReader {
      * their defaults, whatever errors they contain.
      */
     public Checked<NodeConfig> readEssential(Path file, List<GivenSetting> flags) {
-        return bind(readOnly(EssentialSettings::includes, file, flags));
+        List<GivenSetting> given = new ArrayList<>();
+        // Members refuse a command's temporary node if it has another view.
+        Source source = Source.read(file).value();
+        if (source != null && EssentialSettings.hasPartialView(source.text())) {
+            given.add(GivenSetting.flag(file.toString(), NodeFormat.VIEW, "partial"));
+        }
+        given.addAll(flags);
+        return bind(readOnly(path -> path.equals(NodeFormat.VIEW) || EssentialSettings.includes(path), file, given));
     }
 
     /** Returns whether the log is JSON. The errors of other settings and the output of programs need that format too. */

@@ -46,6 +46,9 @@ public final class NodeFormat {
 
     private static final String PREFIX = "EGOIST_";
 
+    /** The key of the view, which has the short flag {@code --view} too. */
+    public static final String VIEW = "protocol.view";
+
     /** Settings that a running node reloads on SIGHUP. All others need a restart. */
     private static final Set<String> RELOADED = Set.of(
             "advertise",

@@ -7,6 +7,7 @@ import egoist.node.client.NodePresence;
 import egoist.node.config.ConfigSource;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
+import egoist.node.config.NodeFormat;
 import egoist.node.fleet.KeyFiles;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.Identity;
@@ -145,16 +146,29 @@ public record DevFolder(Path path) {
 
     /** Returns the configuration of the first node. It leaves the policy and k to deployments, and ignores the environment. */
     public NodeConfig config() {
+        return config(false);
+    }
+
+    NodeConfig config(boolean partialView) {
         KeyFiles files = new KeyFiles(authority(), "ca");
         List<GivenSetting> given = new ArrayList<>();
         Map.of(
-                        "name", FIRST_NODE,
-                        "overlay.name", OVERLAY,
-                        "api.listen", "127.0.0.1:0",
-                        "data-dir", data(FIRST_NODE),
-                        "security.keystore", new KeyFiles(path, FIRST_NODE).keyStore(),
-                        "security.password-file", files.passwordFile(),
-                        "security.truststore", files.certificate())
+                        "name",
+                        FIRST_NODE,
+                        NodeFormat.VIEW,
+                        partialView ? "partial" : "full",
+                        "overlay.name",
+                        OVERLAY,
+                        "api.listen",
+                        "127.0.0.1:0",
+                        "data-dir",
+                        data(FIRST_NODE),
+                        "security.keystore",
+                        new KeyFiles(path, FIRST_NODE).keyStore(),
+                        "security.password-file",
+                        files.passwordFile(),
+                        "security.truststore",
+                        files.certificate())
                 .forEach((key, value) -> given.add(GivenSetting.flag("node dev", key, value.toString())));
         return ConfigSource.valid(NodeConfigReader.withoutPrograms(Map.of()).read(null, given));
     }

@@ -16,6 +16,7 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +34,7 @@ public final class DevStreams implements AutoCloseable {
 
     private final HttpServer page;
     private final int port;
-    private final int pinnedPort;
+    private final Optional<Integer> pinnedPort;
     private final ScheduledExecutorService reader = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "reader");
         thread.setDaemon(true);
@@ -57,7 +58,7 @@ public final class DevStreams implements AutoCloseable {
         page.start();
         int[] ports = forward(members.get(0));
         port = ports[0];
-        pinnedPort = ports[1];
+        pinnedPort = members.get(0).hasPartialView() ? Optional.empty() : Optional.of(ports[1]);
         members.subList(1, members.size()).forEach(this::attach);
         members.get(0).listen(event -> {
             if (event.kind() == NodeEvent.Kind.WAY) {
@@ -89,7 +90,8 @@ public final class DevStreams implements AutoCloseable {
                     ServerSocket second = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 ports = new int[] {first.getLocalPort(), second.getLocalPort()};
             }
-            String rules = ports[0] + " -> n2:" + SERVICE + ", " + ports[1] + " -> n2:" + SERVICE + " overlay";
+            String rules = ports[0] + " -> n2:" + SERVICE
+                    + (entry.hasPartialView() ? "" : ", " + ports[1] + " -> n2:" + SERVICE + " overlay");
             problems = entry.streams().follow(StreamRules.of("", rules, "", "all", StreamRules.Limits.USUAL));
             if (problems.isEmpty()) {
                 return ports;
@@ -103,9 +105,9 @@ public final class DevStreams implements AutoCloseable {
         return "http://127.0.0.1:" + port + "/";
     }
 
-    /** Returns the local URL at which the page is fetched over the links. */
-    public String pinnedAddress() {
-        return "http://127.0.0.1:" + pinnedPort + "/";
+    /** Returns the local URL at which the page is fetched over the links, which needs a full view. */
+    public Optional<String> pinnedAddress() {
+        return pinnedPort.map(pinned -> "http://127.0.0.1:" + pinned + "/");
     }
 
     private void read() {

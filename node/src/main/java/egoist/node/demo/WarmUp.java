@@ -4,9 +4,11 @@ import egoist.node.Endpoint;
 import egoist.node.Node;
 import egoist.node.Underlay;
 import egoist.node.view.Announced;
+import egoist.node.view.Link;
 import egoist.node.view.Member;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -15,7 +17,7 @@ import java.util.stream.Collectors;
  *
  * @param running the number of nodes that have not crashed
  * @param ready the number of those that are ready
- * @param delays the number of delays between them, one for each direction
+ * @param delays the number of delays between them, one for each direction; with a partial view, those of the links
  * @param measured the number of delays that are within 10 % of the emulated ones, both where they are measured and on
  *     the first node's map
  * @param unbiased whether the sum of the measured delays is within 3 % of the emulated sum, which the gains that
@@ -30,12 +32,15 @@ public record WarmUp(int running, int ready, int delays, int measured, boolean u
                 .collect(Collectors.toMap(Announced::origin, Announced::links, (one, other) -> one));
         Map<String, Endpoint> endpoints =
                 nodes.stream().collect(Collectors.toMap(node -> node.id().toString(), Node::endpoint));
+        int delays = 0;
         int measured = 0;
         double excess = 0;
         for (Node from : nodes) {
             Map<String, Long> shown = mapped.getOrDefault(from.id().toString(), List.of()).stream()
                     .collect(Collectors.toMap(Announced.Target::peer, Announced.Target::counted, Math::max));
-            for (Member member : from.members()) {
+            List<Member> wanted = measuredBy(from);
+            delays += from.hasPartialView() ? wanted.size() : nodes.size() - 1;
+            for (Member member : wanted) {
                 Endpoint to = endpoints.get(member.id());
                 if (to != null && !member.self() && member.cost() >= 0) {
                     long emulated = network.delayMicros(from.endpoint(), to);
@@ -46,7 +51,16 @@ public record WarmUp(int running, int ready, int delays, int measured, boolean u
             }
         }
         int ready = (int) nodes.stream().filter(node -> node.status().ready()).count();
-        return new WarmUp(nodes.size(), ready, nodes.size() * (nodes.size() - 1), measured, excess <= 0);
+        return new WarmUp(nodes.size(), ready, delays, measured, excess <= 0);
+    }
+
+    /** With a partial view, a node measures only its own links until 'what-if' asks for more. */
+    private static List<Member> measuredBy(Node node) {
+        Set<String> linked =
+                node.links().stream().filter(Link::out).map(Link::peer).collect(Collectors.toSet());
+        return node.members().stream()
+                .filter(member -> !node.hasPartialView() || linked.contains(member.id()))
+                .toList();
     }
 
     boolean isComplete() {

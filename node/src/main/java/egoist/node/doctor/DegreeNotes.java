@@ -1,5 +1,6 @@
 package egoist.node.doctor;
 
+import egoist.node.PartialViewSettings;
 import egoist.node.identity.PolicyEntry;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
@@ -33,6 +34,18 @@ public final class DegreeNotes {
         return recipe.config().policy().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
     }
 
+    /** Returns the policy to suggest to an overlay with the view of this recipe. */
+    public static String recommendedPolicy(PeerRecipe recipe) {
+        return recipe.hasPartialView() ? PartialViewSettings.POLICY : RECOMMENDED_POLICY;
+    }
+
+    /** Returns how many links the policy lets a node accept. */
+    public static int inLinkLimit(PeerConfig config) {
+        return config.viewing().partial()
+                ? InLinkLimit.withPartialView(config.policy(), config.degree())
+                : InLinkLimit.withFullView(config.policy(), config.degree());
+    }
+
     /** Returns advice if a running node's status shows that the overlay's links do not reach all members. */
     static List<String> unreached(PeerRecipe recipe, JsonNode status) {
         int others = Math.max(
@@ -47,7 +60,7 @@ public final class DegreeNotes {
         String missing =
                 "no links lead to " + (others == 0 ? "this node" : others == 1 ? "1 member" : others + " members");
         PeerConfig config = recipe.config();
-        int byPolicy = InLinkLimit.withFullView(config.policy(), config.degree());
+        int byPolicy = inLinkLimit(config);
         int limit = Math.min(byPolicy, config.partnership().maxInLinks());
         if (others > 0 && status.path("inLinks").asInt(0) >= limit) {
             String setting =
@@ -55,10 +68,11 @@ public final class DegreeNotes {
             return List.of(missing + ", and this node is full under '" + setting + "'. Raise or remove that limit and "
                     + (limit == byPolicy ? "reload" : "restart") + " the node, or add a reachable member");
         }
-        return List.of(missing + ", so messages arrive late there. If that lasts, set 'policy: " + RECOMMENDED_POLICY
-                + "' and 'k: "
-                + BOTH_WAYS_DEGREE + "' on " + (isBothWays(recipe) ? "the other members" : "all members")
-                + ", with 'egoist node deploy' or with 'egoist node reload' on each");
+        return List.of(
+                missing + ", so messages arrive late there. If that lasts, set 'policy: " + recommendedPolicy(recipe)
+                        + "' and 'k: "
+                        + BOTH_WAYS_DEGREE + "' on " + (isBothWays(recipe) ? "the other members" : "all members")
+                        + ", with 'egoist node deploy' or with 'egoist node reload' on each");
     }
 
     public static List<String> of(PeerRecipe recipe) {
@@ -80,7 +94,7 @@ public final class DegreeNotes {
 
     private static List<String> exceededLimit(PeerConfig config) {
         int limit = config.policy().mostLinks(config.degree());
-        int accepted = InLinkLimit.withFullView(config.policy(), config.degree());
+        int accepted = inLinkLimit(config);
         if (limit == TwoWayLinks.ANY_LINKS || accepted == InLinkLimit.NONE || config.degree() + accepted <= limit) {
             return List.of();
         }

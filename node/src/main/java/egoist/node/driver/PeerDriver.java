@@ -11,6 +11,7 @@ import egoist.protocol.Timer;
 import egoist.protocol.message.LinkClose;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Pong;
+import egoist.protocol.message.ViewMessage;
 import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -145,6 +146,15 @@ public final class PeerDriver implements Environment, PeerInput, AutoCloseable {
 
     @Override
     public void message(int from, Message message) {
+        queue(() -> machine.receive(from, message));
+    }
+
+    @Override
+    public void surveyed(int from, ViewMessage reply) {
+        queue(() -> machine.receive(from, reply.retimed(time -> nowMicros + time)));
+    }
+
+    private void queue(Runnable delivery) {
         if (messagesWaiting.get() >= MAX_MESSAGES) {
             counters.rejected("inbox-full");
             return;
@@ -152,7 +162,7 @@ public final class PeerDriver implements Environment, PeerInput, AutoCloseable {
         messagesWaiting.incrementAndGet();
         add(() -> {
             messagesWaiting.decrementAndGet();
-            machine.receive(from, message);
+            delivery.run();
         });
     }
 

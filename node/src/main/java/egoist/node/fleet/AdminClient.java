@@ -4,6 +4,7 @@ import egoist.io.Folders;
 import egoist.node.Endpoint;
 import egoist.node.Node;
 import egoist.node.NodeSettings;
+import egoist.node.PartialViewSettings;
 import egoist.node.address.AdminClientNames;
 import egoist.node.client.Confirmations;
 import egoist.node.config.NodeConfig;
@@ -115,8 +116,10 @@ public final class AdminClient {
     /** Returns the node's metric and timing with the default policy, because the configured one may be broken. */
     private static PeerRecipe recipe(NodeConfig config) {
         PeerRecipe own = config.recipe();
-        PeerRecipe standard = PeerRecipe.bestResponse(own.degree());
-        return new PeerRecipe(own.degree(), standard.policy(), Map.of(), own.metric(), own.protocol());
+        String policy = own.hasPartialView()
+                ? PartialViewSettings.POLICY
+                : PeerRecipe.bestResponse(own.degree()).policy();
+        return new PeerRecipe(own.degree(), policy, Map.of(), own.metric(), own.protocol());
     }
 
     private static Confirmations observe(Node node, RevocationList list) {

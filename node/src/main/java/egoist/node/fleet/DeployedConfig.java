@@ -7,6 +7,7 @@ import egoist.config.Setting;
 import egoist.config.Source;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
+import egoist.node.config.NodeFormat;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.Deployment;
 import egoist.node.identity.DeploymentStore;
@@ -81,7 +82,7 @@ public final class DeployedConfig {
         }
         boolean policy = follows(config, "policy");
         boolean degree = follows(config, "k");
-        NodeConfig deployed = read(deployment, policy, config.recipe().metric());
+        NodeConfig deployed = read(deployment, policy, config.recipe());
         NodeConfig result = config.withLinks(policy ? deployed : config, degree ? deployed : config);
         result.recipe().config();
         return result;
@@ -102,25 +103,22 @@ public final class DeployedConfig {
      * Parses a deployment's settings as if they were command-line flags, with a reader that cannot start a user's
      * program.
      */
-    private static NodeConfig read(Deployment deployment, boolean withPolicy, String metric) {
+    private static NodeConfig read(Deployment deployment, boolean withPolicy, PeerRecipe own) {
         LinkSettings links = deployment.links();
         if (withPolicy
                 && !WiringPolicies.registry().names().contains(links.policy().name())) {
             throw new IllegalArgumentException(
                     "this version has no built-in policy " + links.policy().yaml());
         }
-        Checked<NodeConfig> read = NodeConfigReader.withoutPrograms(Map.of())
-                .read(
-                        null,
-                        List.of(
-                                GivenSetting.flag(deployment.name(), "metric", metric),
-                                GivenSetting.flag(deployment.name(), "k", String.valueOf(links.degree())),
-                                GivenSetting.flag(
-                                        deployment.name(),
-                                        "policy",
-                                        withPolicy
-                                                ? links.policy().yaml()
-                                                : PeerRecipe.bestResponse(1).policy())));
+        List<GivenSetting> given = new ArrayList<>(List.of(
+                GivenSetting.flag(deployment.name(), "metric", own.metric()),
+                GivenSetting.flag(deployment.name(), NodeFormat.VIEW, own.hasPartialView() ? "partial" : "full"),
+                GivenSetting.flag(deployment.name(), "k", String.valueOf(links.degree()))));
+        if (withPolicy) {
+            given.add(GivenSetting.flag(
+                    deployment.name(), "policy", links.policy().yaml()));
+        }
+        Checked<NodeConfig> read = NodeConfigReader.withoutPrograms(Map.of()).read(null, given);
         if (read.value() == null) {
             throw new IllegalArgumentException(read.problems().get(0).message());
         }

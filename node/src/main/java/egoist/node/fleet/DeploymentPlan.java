@@ -5,6 +5,8 @@ import egoist.config.ErrorWording;
 import egoist.config.GivenSetting;
 import egoist.node.config.ConfigSource;
 import egoist.node.config.NodeConfigReader;
+import egoist.node.config.NodeFormat;
+import egoist.node.doctor.DegreeNotes;
 import egoist.node.identity.Deployment;
 import egoist.node.identity.LinkSettings;
 import egoist.node.wire.DeployedLinks;
@@ -12,7 +14,6 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.runtime.HiddenMembers;
-import egoist.protocol.policy.runtime.InLinkLimit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +51,7 @@ public final class DeploymentPlan {
         if (!chosen.containsKey("policy") || !chosen.containsKey("k")) {
             throw new UserError("no member reports a built-in policy, so give both --policy and --k");
         }
-        this.recipe = read(chosen);
+        this.recipe = read(withView(chosen));
         this.before = readIfKnown(previous == null || isFollowed(previous) ? present : commonest());
     }
 
@@ -104,10 +105,37 @@ public final class DeploymentPlan {
         return read;
     }
 
-    /** Members of a later version may have options that this one lacks. */
-    private static @Nullable PeerRecipe readIfKnown(Map<String, String> flags) {
+    /**
+     * Checks a policy and k before the overlay's view is known.
+     *
+     * @throws UserError if they are invalid with either view
+     */
+    public static void check(Map<String, String> flags) {
         try {
-            return flags.isEmpty() ? null : read(flags);
+            read(flags);
+        } catch (UserError withFullView) {
+            try {
+                read(withView(flags, "partial"));
+            } catch (UserError withPartialView) {
+                throw withFullView;
+            }
+        }
+    }
+
+    private Map<String, String> withView(Map<String, String> flags) {
+        return withView(flags, overlay.path("view").asString("full"));
+    }
+
+    private static Map<String, String> withView(Map<String, String> flags, String view) {
+        Map<String, String> all = new TreeMap<>(flags);
+        all.put(NodeFormat.VIEW, view);
+        return all;
+    }
+
+    /** Members of a later version may have options that this one lacks. */
+    private @Nullable PeerRecipe readIfKnown(Map<String, String> flags) {
+        try {
+            return flags.isEmpty() ? null : read(withView(flags));
         } catch (UserError e) {
             return null;
         }
@@ -145,7 +173,7 @@ public final class DeploymentPlan {
                 .count();
         int open = running.size() - hidden;
         PeerConfig config = recipe.config();
-        int accepted = InLinkLimit.withFullView(config.policy(), config.degree());
+        int accepted = DegreeNotes.inLinkLimit(config);
         String members = "the overlay has " + ErrorWording.count(hidden, "member") + " behind a NAT or firewall and "
                 + open + " reachable, and ";
         HiddenMembers reach = new HiddenMembers(hidden, open);

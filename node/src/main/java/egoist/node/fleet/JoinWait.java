@@ -83,6 +83,9 @@ public final class JoinWait {
 
     /** Returns whether the node has the announcements of others, and of every member to which a link leads. */
     private static boolean listsAll(ApiClient client) {
+        if (client.get("/v1/status").path("view").asString("full").equals("partial")) {
+            return true; // such a node chooses its first links from the whole list
+        }
         JsonNode origins = client.get("/v1/lsdb").path("origins");
         Set<JsonNode> ids =
                 origins.valueStream().map(origin -> origin.path("id")).collect(Collectors.toSet());

@@ -73,7 +73,7 @@ public final class LinkSetup {
      * @param isNew whether the overlay has no members yet, and so can begin with the recommended settings
      */
     public void found(boolean isNew) {
-        if (isNew) {
+        if (isNew && !given.recipe().hasPartialView()) { // the defaults of a partial view are the recommended ones
             inheritUnlessRuledOut(NEW_OVERLAY);
         }
         Map<String, String> inherited = inheritedIn(text);

@@ -2,8 +2,10 @@ package egoist.node.fleet;
 
 import egoist.config.Origin;
 import egoist.config.Setting;
+import egoist.node.PartialViewSettings;
 import egoist.node.client.RunningNode;
 import egoist.node.config.NodeConfig;
+import egoist.node.config.NodeFormat;
 import egoist.node.doctor.DegreeNotes;
 import egoist.node.identity.PolicyEntry;
 import egoist.program.NodePrograms;
@@ -130,7 +132,8 @@ public record TokenLinks(boolean bothWays, Map<String, String> values) {
 
     /** Returns the policy, the metric and k in the words of {@code status}. The token must state its settings. */
     public String text() {
-        return policy().canonical().yaml() + " on " + values.getOrDefault("metric", "delay") + ", k " + values.get("k");
+        return policy().canonical().yaml() + " on " + values.getOrDefault("metric", "delay") + ", k " + values.get("k")
+                + (hasPartialView() ? ", with a partial view" : "");
     }
 
     /** Returns whether an item of {@code /v1/members} has this policy and k. A program is compared by its name. */
@@ -151,8 +154,13 @@ public record TokenLinks(boolean bothWays, Map<String, String> values) {
     Map<String, String> accepted() {
         Map<String, String> accepted = stated();
         accepted.keySet().removeIf(key -> !accepts(key, values.getOrDefault(key, "")));
-        accepted.putIfAbsent("policy", bothWays ? DegreeNotes.BOTH_WAYS_POLICY : DEFAULT_POLICY);
+        String ofFullView = bothWays ? DegreeNotes.BOTH_WAYS_POLICY : DEFAULT_POLICY;
+        accepted.putIfAbsent("policy", hasPartialView() ? PartialViewSettings.POLICY : ofFullView);
         return accepted;
+    }
+
+    private boolean hasPartialView() {
+        return "partial".equals(values.get(NodeFormat.VIEW));
     }
 
     private boolean accepts(String key, String value) {

@@ -69,7 +69,7 @@ final class CostHistory {
         boolean watched = Math.abs(nowMillis - askedMillis) < WATCH_MILLIS;
         long size = alive.size();
         long period = watched ? Math.max(WATCHED_PERIOD_MILLIS, size * size / 10) : IDLE_PERIOD_MILLIS;
-        if (nowMillis - sampledMillis >= period && (watched || size <= SMALL_OVERLAY)) {
+        if (nowMillis - sampledMillis >= period && (watched || size <= SMALL_OVERLAY) && view.knowsAllLinks()) {
             sampledMillis = nowMillis;
             ObjectNode sample = at(nowMillis);
             DeploymentPage.cost(sample, view, overlay);

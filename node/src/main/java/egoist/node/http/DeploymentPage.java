@@ -34,7 +34,7 @@ final class DeploymentPage {
         Deployment latest = rollout.latest();
         ObjectNode document = Documents.document().put("number", latest == null ? 0 : latest.number());
         String metric = view.status().metric();
-        document.put("metric", metric).put("unit", Units.of(metric));
+        document.put("metric", metric).put("unit", Units.of(metric)).put("view", Documents.viewOf(view));
         OverlaySnapshot overlay = new SnapshotCache(view).now();
         int[] present = present(overlay);
         cost(document, view, overlay);
@@ -123,7 +123,8 @@ final class DeploymentPage {
 
     /** Adds the mean cost of the paths between all running members, and the number of pairs without a path. */
     static void cost(ObjectNode document, NodeView view, OverlaySnapshot overlay) {
-        if (!LinkSettingsDocuments.withOtherMetric(view).isEmpty()) {
+        if (!view.knowsAllLinks()
+                || !LinkSettingsDocuments.withOtherMetric(view).isEmpty()) {
             return;
         }
         int[] members = present(overlay);

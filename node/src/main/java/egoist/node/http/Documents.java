@@ -70,6 +70,10 @@ final class Documents {
         return JsonNodeFactory.instance.objectNode().put("version", VERSION);
     }
 
+    static String viewOf(NodeView node) {
+        return node.hasPartialView() ? "partial" : "full";
+    }
+
     OverlaySnapshot snapshot() {
         return overlay.now();
     }
@@ -119,6 +123,7 @@ final class Documents {
         // Keep the uptime non-negative even if the clock was set back after startup.
         long upSeconds = Math.max(0, Duration.between(started, Instant.now()).toSeconds());
         document.put("uptimeSeconds", upSeconds);
+        document.put("view", viewOf(view));
         document.put("policy", status.policy());
         LinkSettingsDocuments.policyDetails(document, view.linkSettings().get(status.id()));
         view.policyRecords().forEach(document.putObject("policyRecords")::put);
@@ -176,9 +181,12 @@ final class Documents {
 
     /**
      * Adds the mean cost of the node's overlay paths, which selfish peers minimise, and the mean cost of its direct
-     * connections.
+     * connections. With a partial view, they are known only while somebody looks at the links.
      */
     private void cost(ObjectNode cost) {
+        if (!view.knowsAllLinks()) {
+            return;
+        }
         PathCosts costs = PathCosts.of(snapshot(), view.status().metric());
         cost.put("reachable", costs.reachable()).put("unreachable", costs.unreachable());
         costs.mean().ifPresent(mean -> cost.put("meanPath", mean));
@@ -220,7 +228,8 @@ final class Documents {
                     .put("name", known.name())
                     .put("address", known.address())
                     .put("state", known.state().label())
-                    .put("self", known.self());
+                    .put("self", known.self())
+                    .put("view", viewOf(view));
             if (known.rttMicros() >= 0 && !known.self()) {
                 member.put("rttMicros", known.rttMicros()).put("probedBy", known.probedBy());
             }

@@ -145,9 +145,11 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
         gauge(
                 "egoist.control.bytes.formula",
                 "expected control traffic of an idle node in bytes per second, in one direction",
-                status -> ControlTraffic.expectedBits(
-                                about.peerNow(), status.peer().members().length)
-                        / BITS);
+                status -> view.hasPartialView()
+                        ? UNKNOWN
+                        : ControlTraffic.expectedBits(
+                                        about.peerNow(), status.peer().members().length)
+                                / BITS);
     }
 
     static void problems(Supplier<List<NodeProblem>> problems, MeterRegistry registry) {
@@ -254,12 +256,14 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
                 "direct",
                 "mean cost of the best paths to all members",
                 costs -> costs.meanDirect().orElse(-1));
-        Gauge.builder("egoist.members.unreachable", () -> pathCosts().unreachable())
+        Gauge.builder(
+                        "egoist.members.unreachable",
+                        () -> view.knowsAllLinks() ? pathCosts().unreachable() : UNKNOWN)
                 .description("live members without a path in the overlay")
                 .register(registry);
         Gauge.builder(
                         "egoist.members.shorter",
-                        () -> view.status().metric().equals("delay")
+                        () -> view.knowsAllLinks() && view.status().metric().equals("delay")
                                 ? pathCosts().shorter()
                                 : UNKNOWN)
                 .description(
@@ -270,7 +274,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
     private void cost(String kind, String description, ToDoubleFunction<PathCosts> value) {
         Gauge.builder("egoist.wiring.cost", () -> {
                     double cost = value.applyAsDouble(pathCosts());
-                    return cost < 0 ? UNKNOWN : cost;
+                    return cost < 0 || !view.knowsAllLinks() ? UNKNOWN : cost;
                 })
                 .tags("kind", kind, "unit", Units.of(view.status().metric()))
                 .description(description)
@@ -319,7 +323,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
 
     /** Records for each member how much shorter its overlay path is than the direct connection. Called periodically. */
     void noteGains() {
-        if (!view.status().metric().equals("delay")) {
+        if (!view.knowsAllLinks() || !view.status().metric().equals("delay")) {
             return;
         }
         OverlaySnapshot now = snapshot.now();

@@ -65,7 +65,7 @@ final class OverlayMetrics {
                 registry,
                 "egoist.lsdb.age.seconds",
                 "age of the oldest valid announcement",
-                () -> ages.oldestMillis(System.currentTimeMillis()) / 1e3);
+                () -> view.hasPartialView() ? Double.NaN : ages.oldestMillis(System.currentTimeMillis()) / 1e3);
         gauge(
                 registry,
                 "egoist.clock.skew.seconds",

@@ -44,6 +44,10 @@ final class Router {
             TopicEndpoints.ACKNOWLEDGE,
             ConsumerPages.END);
 
+    /** The paths that show other members' links. With a partial view, only they make the node ask for those. */
+    private static final Set<String> LINK_PATHS =
+            Set.of("/v1/graph", "/v1/lsdb", "/v1/path", "/v1/routes", "/v1/why", "/v1/rtt", "/v1/deployment");
+
     /** The parameters of the paths that have any. */
     private static final Map<String, List<String>> PARAMETERS = Map.ofEntries(
             Map.entry("/v1/rtt", List.of("to", "from")),
@@ -188,6 +192,9 @@ final class Router {
                         : Reply.error(503, "too many clients of the event stream; request the events as JSON instead");
             }
             if (page != null) {
+                if (LINK_PATHS.contains(path)) {
+                    view.fetchLinks();
+                }
                 return page.answer(query).withIgnored(ignored);
             }
             Objects.requireNonNull(takeover).accept(exchange, query);

@@ -76,7 +76,7 @@ public final class StatusServer implements AutoCloseable {
                 hosts);
         server.setExecutor(workers);
         server.createContext("/", router::handle);
-        this.polling = watcher.scheduleWithFixedDelay(() -> look(watch), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        this.polling = watcher.scheduleWithFixedDelay(() -> look(view, watch), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
         this.gainRecording = watcher.scheduleWithFixedDelay(this::noteGains, 1, 1, TimeUnit.MINUTES);
     }
 
@@ -149,14 +149,16 @@ public final class StatusServer implements AutoCloseable {
         costs.clearUnlessMarked();
     }
 
-    private void look(OverlayWatch watch) {
+    private void look(NodeView view, OverlayWatch watch) {
         try {
             workers.expire();
             topics.expire();
             OverlaySnapshot now = overlay.now();
             long nowMillis = System.currentTimeMillis();
             watch.look(now);
-            paths.look(now, nowMillis);
+            if (view.knowsAllLinks()) {
+                paths.look(now, nowMillis);
+            }
             metrics.look(nowMillis);
             costs.look(now, nowMillis);
             outdated = false;
@@ -219,6 +221,7 @@ public final class StatusServer implements AutoCloseable {
      * Returns the document {@code /v1/deployment} of a node that has no server.
      */
     public static JsonNode deployment(NodeView view) {
+        view.fetchLinks();
         return DeploymentPage.of(view);
     }
 }

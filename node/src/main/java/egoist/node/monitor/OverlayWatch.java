@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ public final class OverlayWatch implements NodeListener {
     private Map<String, Set<String>> wirings = new HashMap<>();
     private volatile Map<String, String> names = Map.of();
     private Map<String, LinkSettings> policies;
+    private boolean knewAllLinks = true;
     private volatile @Nullable OverlaySnapshot last;
 
     public OverlayWatch(NodeView view, EventFeed feed) {
@@ -87,9 +89,13 @@ public final class OverlayWatch implements NodeListener {
         Map<String, String> withForgotten = new HashMap<>(names);
         withForgotten.putAll(labels);
         names = withForgotten;
+        // With a partial view, other members' links come and go with the requests for them.
+        boolean knowsAllLinks = view.knowsAllLinks();
         if (last != null) {
-            compare(now);
+            String self = view.status().id();
+            compare(now, knewAllLinks && knowsAllLinks ? origin -> true : self::equals);
         }
+        knewAllLinks = knowsAllLinks;
         names = labels;
         wirings = now;
         last = snapshot;
@@ -107,13 +113,13 @@ public final class OverlayWatch implements NodeListener {
         policies = now;
     }
 
-    private void compare(Map<String, Set<String>> now) {
+    private void compare(Map<String, Set<String>> now, Predicate<String> known) {
         Set<String> origins = new TreeSet<>(wirings.keySet());
         origins.addAll(now.keySet());
         for (String origin : origins) {
             Set<String> before = wirings.getOrDefault(origin, Set.of());
             Set<String> after = now.getOrDefault(origin, Set.of());
-            if (!before.equals(after)) {
+            if (known.test(origin) && !before.equals(after)) {
                 List<String> gained = difference(after, before);
                 List<String> lost = difference(before, after);
                 String text = name(origin)

@@ -31,7 +31,7 @@ import egoist.node.topic.Subscription;
 import egoist.node.topic.Topics;
 import egoist.node.transport.MessageLinks;
 import egoist.node.view.Member;
-import egoist.protocol.fullview.Peer;
+import egoist.protocol.NodePeer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -90,7 +90,7 @@ public final class NodeTopics implements Topics, SourceLag.Reporter, AutoCloseab
             StoreLimits store,
             MessageLinks links,
             NodeThreads threads,
-            Consumer<Consumer<Peer>> onPeerThread,
+            Consumer<Consumer<NodePeer>> onPeerThread,
             List<PacketObserver> observers,
             SourceNames names,
             Supplier<List<Member>> members) {

@@ -1,6 +1,7 @@
 package egoist.node.runtime;
 
 import egoist.protocol.message.Message;
+import egoist.protocol.message.ViewMessage;
 
 /**
  * The interface through which a node's network code passes its input to the state machine that runs the overlay
@@ -21,6 +22,13 @@ public interface PeerInput {
      * @param anew whether pings have switched between UDP and TCP since the last reply
      */
     void pong(int from, long roundTripMicros, int loadThousandths, boolean anew);
+
+    /**
+     * Delivers the reply to a survey.
+     *
+     * @param reply its time of sending is relative to its arrival, and so is the negative round trip
+     */
+    default void surveyed(int from, ViewMessage reply) {}
 
     /**
      * Reports that the last connection to a node broke and redialling failed, so the peer should drop its links with

@@ -108,7 +108,8 @@ final class MissingRoutes {
                 String advice = stranded
                                 && relays.isEmpty()
                                 && repair.excluded().isEmpty()
-                                && context.hops().reach().needsRelay(pinned.exit())
+                                && (context.hops().reach().needsRelay(pinned.exit())
+                                        || context.settings().peer().hasPartialView())
                         ? "set relay: all on a reachable member"
                         : advice(repair);
                 List<String> ids = relays.stream().map(GlobalId::toString).toList();

@@ -53,6 +53,9 @@ final class DialTargets {
     /** The number of most recently lost members whose pause does not grow while this node is alone. */
     private static final int LAST_RESORTS = 3;
 
+    /** With partial views, about this many nodes dial a lost member, however large the overlay is. */
+    private static final int DIALLERS_PER_MEMBER = 16;
+
     private final Directory directory;
     private final FrameLinks links;
     private final LostMembers lost;
@@ -283,7 +286,7 @@ final class DialTargets {
             OptionalLong age = lost.ageNanos(node.id());
             boolean alive = lost.isAlive(node.id());
             boolean linked = lost.hasPath(node.id());
-            if (node.roster() || (age.isEmpty() && (alive || (node.isHidden() && !linked)))) {
+            if (node.roster() || isLeftToOthers(node) || (age.isEmpty() && (alive || (node.isHidden() && !linked)))) {
                 continue;
             }
             long absence = now - before.getOrDefault(node.id(), now);
@@ -301,6 +304,13 @@ final class DialTargets {
         }
         targets.sort(Comparator.comparingLong(Target::ageNanos));
         return targets;
+    }
+
+    /** Thousands of nodes with partial views must not all dial each lost member, so each dials its own share. */
+    private boolean isLeftToOthers(KnownNode node) {
+        KnownNode self = directory.self();
+        int shares = self.hasPartialView() ? Math.max(1, lost.withPath() / DIALLERS_PER_MEMBER) : 1;
+        return Math.floorMod(self.id().low() ^ node.id().low(), shares) != 0;
     }
 
     private Target target(Callee callee, long grownNanos, long ageNanos, boolean expected) {

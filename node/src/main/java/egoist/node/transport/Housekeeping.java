@@ -83,7 +83,12 @@ final class Housekeeping {
         reach.poll();
         schedule.poll();
         base.outbound.retry();
-        distant.poll();
+        if (context.hasPartialView() && !context.directory().self().roster()) {
+            base.udp.poll();
+            base.comparison.poll();
+        } else {
+            distant.poll();
+        }
         reportContacts();
     }
 

@@ -12,6 +12,7 @@ import egoist.node.transport.probe.RoundTripExchange;
 import egoist.node.wire.CallMe;
 import egoist.node.wire.CertificateRenewal;
 import egoist.node.wire.Expiries;
+import egoist.node.wire.LinkEnvelope;
 import egoist.node.wire.RelayedLetter;
 import egoist.node.wire.RoundTripReply;
 import egoist.node.wire.RoundTripRequest;
@@ -117,6 +118,15 @@ record LinkFrameDispatch(
     @Override
     public void relayed(LinkConnection from, RelayedLetter letter) {
         base.context.letterDropped(from.local(), letters.receive(from, letter, renewals::received));
+    }
+
+    @Override
+    public boolean ofPartialView(LinkConnection from, LinkEnvelope frame) {
+        return base.context.hasPartialView()
+                && (frame.hasView()
+                        ? base.views.receive(
+                                from.local(), from.node(), frame.getView().toByteArray())
+                        : base.comparison.compare(from, frame.getRecordDigests()));
     }
 
     @Override

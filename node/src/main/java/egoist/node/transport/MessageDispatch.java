@@ -1,14 +1,18 @@
 package egoist.node.transport;
 
+import egoist.node.runtime.PeerInput;
 import egoist.node.transport.link.LinkContext;
+import egoist.node.transport.partial.ViewTransport;
 import egoist.node.transport.peer.MessageSender;
 import egoist.protocol.Bootstrap;
 import egoist.protocol.message.Chirp;
 import egoist.protocol.message.Letter;
+import egoist.protocol.message.LinkOpen;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Ping;
 import egoist.protocol.message.RttVector;
 import egoist.protocol.message.RttVectorRequest;
+import egoist.protocol.message.ViewMessage;
 
 /**
  * Chooses how each outgoing message of the overlay protocol travels. Pings and their replies normally go as UDP
@@ -21,7 +25,9 @@ record MessageDispatch(
         Healing healing,
         ProbeSender probes,
         MessageSender frames,
-        LetterTransport letters) {
+        LetterTransport letters,
+        ViewTransport views,
+        PeerInput delivery) {
     /** Must be called on the peer's thread. */
     void send(int to, Message message) {
         if (to == Bootstrap.ID) {
@@ -36,6 +42,14 @@ record MessageDispatch(
             return;
         }
         if (reach.isCutOff(context.directory().record(to)) || (message instanceof Ping && healing.isDisplaced(to))) {
+            return;
+        }
+        if (message instanceof ViewMessage ofView) {
+            views.send(to, ofView);
+            return;
+        }
+        if (message instanceof LinkOpen && context.hasPartialView()) {
+            frames.sendOnceConnected(to, message, () -> delivery.neighbourLost(to));
             return;
         }
         switch (message.kind()) {

@@ -22,6 +22,7 @@ import egoist.node.transport.member.Directory;
 import egoist.node.transport.member.KnownNode;
 import egoist.node.transport.member.LostMembers;
 import egoist.node.transport.member.NodeRecords;
+import egoist.node.transport.partial.DemandPings;
 import egoist.node.transport.peer.AnnouncementGate;
 import egoist.node.transport.peer.DatabaseTransfers;
 import egoist.node.transport.peer.InboundFrames;
@@ -37,6 +38,8 @@ import egoist.node.view.Refusal;
 import egoist.node.view.Rollout;
 import egoist.node.view.Seed;
 import egoist.protocol.message.Message;
+import egoist.protocol.message.Ping;
+import egoist.protocol.message.RttVector;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -44,6 +47,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -71,6 +75,7 @@ public final class NodeTransport implements AutoCloseable {
     private final Healing healing;
     private final MessageSender messages;
     private final MessageDispatch dispatch;
+    private final DemandPings demandPings;
     private final BandwidthMeter meter;
     private final RoundTripExchange roundTrips;
     private final LinkRefusals linkRefusals;
@@ -114,8 +119,10 @@ public final class NodeTransport implements AutoCloseable {
         this.healing = new Healing(base, this::askForMembers);
         this.messages =
                 new MessageSender(context, base.links, base.outbound, gate, snapshots, healing.schedule()::findContact);
-        ProbeSender probes = new ProbeSender(context, base.reach, base.probes, base.pinger, messages);
-        this.dispatch = new MessageDispatch(context, base.reach, healing, probes, messages, letters);
+        ProbeSender probes = new ProbeSender(context, base.reach, base.probes, base.pinger, messages, base.views);
+        this.dispatch =
+                new MessageDispatch(context, base.reach, healing, probes, messages, letters, base.views, delivery);
+        this.demandPings = new DemandPings(context, base.pinger, this::pingOnDemand);
         this.meter = new BandwidthMeter(context, base.probes, hops.sentRates(), delivery);
         this.roundTrips = new RoundTripExchange(context, base.outbound, base.pinger);
         this.linkRefusals = new LinkRefusals(reporter, clock::nanos);
@@ -148,6 +155,8 @@ public final class NodeTransport implements AutoCloseable {
         gate.forget(before);
         context.addresses().forget(before);
         base.pinger.forget(local);
+        base.views.forget(local);
+        demandPings.forget(local);
         meter.forget(local);
         base.keys.forget(before);
         base.reach.forget(before);
@@ -182,6 +191,34 @@ public final class NodeTransport implements AutoCloseable {
     /** Stops adding members to {@link #withSighted} once the peer lists them itself. */
     public void forgetSighted(List<Member> listed) {
         base.sightings.forgetListed(listed);
+    }
+
+    public boolean hasPartialView() {
+        return context.hasPartialView();
+    }
+
+    /** Returns whether the peer may choose a node, or this one, by chance: it is a member, and is not behind a NAT. */
+    public boolean isDialable(int local) {
+        KnownNode node = context.directory().record(local);
+        return node != null && !node.isHidden() && !node.roster() && !denies(local);
+    }
+
+    /** Has the round trip to a member measured soon, unless that was done lately. Only a partial view needs this. */
+    public void refreshRoundTrip(int local) {
+        demandPings.refresh(local);
+    }
+
+    /** Measures the delays to members, and passes them on within two seconds. Only a partial view needs this. */
+    public void measureDelays(int[] members, Consumer<RttVector> answer) {
+        demandPings.measure(members, answer);
+    }
+
+    /** Two members behind NATs would have to dial each other first, which would rarely work. */
+    private void pingOnDemand(int local) {
+        KnownNode node = context.directory().record(local);
+        if (node != null && !base.reach.isUnproven(node)) {
+            dispatch.send(local, new Ping(context.clock().micros()));
+        }
     }
 
     public RoundTripExchange roundTrips() {

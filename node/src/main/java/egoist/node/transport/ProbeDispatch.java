@@ -26,7 +26,7 @@ record ProbeDispatch(
     @Override
     public void probe(KnownNode from, InetSocketAddress at, ProbeRecord probe, long atNanos) {
         int local = base.context.directory().local(from.id());
-        if (local < 0) {
+        if (local < 0 || from.hasPartialView() != base.context.hasPartialView()) {
             return;
         }
         base.outbound.alive(local);
@@ -38,7 +38,9 @@ record ProbeDispatch(
             }
             case ProbeRecord.KEEP_MAPPING -> base.pinger.heardFrom(local, from, at);
             case ProbeRecord.PONG -> {
-                base.pinger.ponged(local, from, probe, atNanos);
+                if (base.pinger.ponged(local, from, probe, atNanos)) {
+                    base.views.ponged(local);
+                }
                 meter.answered(local);
             }
             case ProbeRecord.PATH_ECHO -> base.delivery.message(local, new PathEcho(probe.nonce()));
@@ -50,6 +52,11 @@ record ProbeDispatch(
             }
             default -> trains.arrived(local, probe, atNanos);
         }
+    }
+
+    @Override
+    public @Nullable String view(InetSocketAddress from, byte[] bytes, int length, long atNanos) {
+        return base.views.receive(from, bytes, length, atNanos);
     }
 
     @Override

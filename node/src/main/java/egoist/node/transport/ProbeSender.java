@@ -4,6 +4,7 @@ import egoist.node.identity.GlobalId;
 import egoist.node.transport.frame.ProbeRecord;
 import egoist.node.transport.link.LinkContext;
 import egoist.node.transport.member.KnownNode;
+import egoist.node.transport.partial.ViewTransport;
 import egoist.node.transport.peer.MessageSender;
 import egoist.node.transport.probe.Pinger;
 import egoist.node.transport.probe.ProbeSocket;
@@ -22,8 +23,16 @@ final class ProbeSender {
     private final ProbeSocket probes;
     private final Pinger pinger;
     private final MessageSender messages;
+    private final ViewTransport views;
 
-    ProbeSender(LinkContext context, Reach reach, ProbeSocket probes, Pinger pinger, MessageSender messages) {
+    ProbeSender(
+            LinkContext context,
+            Reach reach,
+            ProbeSocket probes,
+            Pinger pinger,
+            MessageSender messages,
+            ViewTransport views) {
+        this.views = views;
         this.context = context;
         this.reach = reach;
         this.probes = probes;
@@ -31,7 +40,7 @@ final class ProbeSender {
         this.messages = messages;
     }
 
-    /** Sends a ping, a pong or a path echo. Must be called on the peer's thread. */
+    /** Sends a ping, a pong or a path echo. An echo must be sent on the peer's thread. */
     void send(int to, Message message) {
         KnownNode node = context.directory().record(to);
         if (node == null) {
@@ -40,6 +49,8 @@ final class ProbeSender {
             if (message instanceof Ping ping) {
                 pinger.pingOnConnection(to, ping);
             }
+        } else if (message instanceof Ping ping && views.needsConnection(to)) {
+            pinger.pingOnConnection(to, ping);
         } else if (message instanceof Ping ping) {
             pinger.ping(to, node, ping);
         } else if (message instanceof Pong pong) {

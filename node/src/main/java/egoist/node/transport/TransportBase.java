@@ -18,6 +18,9 @@ import egoist.node.transport.member.KnownNode;
 import egoist.node.transport.member.LostMembers;
 import egoist.node.transport.member.ProbeKeys;
 import egoist.node.transport.member.Sightings;
+import egoist.node.transport.partial.RecordComparison;
+import egoist.node.transport.partial.UdpWatch;
+import egoist.node.transport.partial.ViewTransport;
 import egoist.node.transport.peer.OwnRecord;
 import egoist.node.transport.peer.RenewedRecords;
 import egoist.node.transport.probe.Pinger;
@@ -42,6 +45,9 @@ final class TransportBase {
     final ReachingLinks reaching;
     final Outbound outbound;
     final Pinger pinger;
+    final UdpWatch udp;
+    final ViewTransport views;
+    final RecordComparison comparison;
     final OwnRecord own;
     final Membership membership;
     final PeerInput delivery;
@@ -78,7 +84,16 @@ final class TransportBase {
         this.outbound = new Outbound(directory, reaching, clock, context::frameDropped);
         var probing = settings.peer().config().probing();
         this.pinger = new Pinger(
-                context, probes, outbound, delivery, this::isAbsent, probing.timeoutMicros(), probing.patience());
+                context,
+                probes,
+                outbound,
+                delivery,
+                this::isNotDialledForPings,
+                probing.timeoutMicros(),
+                probing.patience());
+        this.udp = new UdpWatch(context, links, pinger);
+        this.views = new ViewTransport(context, keys, probes, outbound, pinger, udp, delivery);
+        this.comparison = new RecordComparison(directory, links, lost::isAlive);
         RenewedRecords renewed = new RenewedRecords(links, clock);
         this.own = new OwnRecord(directory, context.verifier(), clock, reporter, context::endpointsNow, renewed::send);
         this.membership = new Membership(directory, context.verifier(), outbound::sendFrame);
@@ -126,6 +141,11 @@ final class TransportBase {
     boolean isAbsent(int local) {
         GlobalId member = context.directory().global(local);
         return !lost.isAlive(member) && !lost.hasPath(member) && !sightings.isRecent(member);
+    }
+
+    /** With a partial view, all members ping one that may have failed, so their pings must not become dials. */
+    private boolean isNotDialledForPings(int local) {
+        return isAbsent(local) || (context.hasPartialView() && !udp.isBlocked());
     }
 
     /** Returns whether this node is not known to be able to connect to a member. */

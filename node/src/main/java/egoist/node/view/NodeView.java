@@ -51,8 +51,27 @@ public interface NodeView {
     /** Returns the node's outgoing links, followed by its incoming links. */
     List<Link> links();
 
-    /** Returns the link-state database: the latest announcement of every origin. */
+    /**
+     * Returns the link-state database: the latest announcement of every origin. With a partial view, it has other members'
+     * links only for a while after {@link #fetchLinks}.
+     */
     List<Announced> database();
+
+    /** Returns whether the overlay has {@code protocol.view: partial}, so that its members do not announce their links. */
+    default boolean hasPartialView() {
+        return false;
+    }
+
+    /**
+     * Asks all members for their links if the view is partial, and waits up to a few seconds for the answers. The node
+     * keeps them up to date for some seconds after the last call. With a full view, it does nothing.
+     */
+    default void fetchLinks() {}
+
+    /** Returns whether {@link #database} has the links of the other members at present. */
+    default boolean knowsAllLinks() {
+        return true;
+    }
 
     /**
      * Returns how many of the announced links form the ring that keeps the overlay connected, instead of being chosen

@@ -4,6 +4,7 @@ import egoist.node.Endpoint;
 import egoist.node.Node;
 import egoist.node.NodeLimits;
 import egoist.node.NodeSettings;
+import egoist.node.PartialViewSettings;
 import egoist.node.Underlay;
 import egoist.node.config.NodeFormat;
 import egoist.node.identity.Credentials;
@@ -100,13 +101,22 @@ public final class LocalOverlay implements AutoCloseable {
         this.recipe = recipe;
     }
 
-    /** Returns the configuration of a best-response peer with a node's default protocol settings. */
+    /** Returns the configuration of a best-response peer with a node's default protocol settings. With {@code -Degoist.view=partial}, it is that of {@link #partial}. */
     public static PeerRecipe usual(int degree) {
         PeerRecipe recipe = PeerRecipe.bestResponse(degree);
         for (Map.Entry<String, String> own : NodeFormat.OWN_DEFAULTS.entrySet()) {
             recipe = recipe.with(own.getKey(), own.getValue());
         }
-        return recipe;
+        return "partial".equals(System.getProperty("egoist.view")) ? partial(recipe) : recipe;
+    }
+
+    /** Returns a recipe's timers with a partial view and its default policy, which opens half of k links. */
+    public static PeerRecipe partial(PeerRecipe recipe) {
+        return recipe.hasPartialView()
+                ? recipe
+                : new PeerRecipe(2 * recipe.degree(), PartialViewSettings.POLICY, Map.of(), "delay", recipe.protocol())
+                        .with("view", "partial")
+                        .with("shuffle", "1s");
     }
 
     /** Returns a configuration with timers ten times faster than the defaults, for overlays on measured delays. */
@@ -405,7 +415,7 @@ public final class LocalOverlay implements AutoCloseable {
             Node node = byId.get(id);
             if (node != null && seen.add(id)) {
                 for (Link link : node.links()) {
-                    if (link.out()) {
+                    if (link.out() || node.hasPartialView()) {
                         open.add(link.peer());
                     }
                 }

@@ -201,10 +201,14 @@ public final class ConfigReader {
         }
         YamlValue filled = Defaults.fill(format.root(), Defaults.put(map, KeyPath.ROOT, fitted));
         YamlMap full = filled instanceof YamlMap block ? block : new YamlMap(Map.of(), map.origin());
-        full = Defaults.put(
-                full,
-                KeyPath.ROOT,
-                crossCheck.fittedDefaults(new Section(format.root(), full, KeyPath.ROOT, bad, made)));
+        Map<String, Object> replacing =
+                crossCheck.fittedDefaults(new Section(format.root(), full, KeyPath.ROOT, bad, made));
+        // A new default may name a policy or a rule, whose options have defaults of their own.
+        if (!replacing.isEmpty()
+                && Defaults.fill(format.root(), Defaults.put(full, KeyPath.ROOT, replacing))
+                        instanceof YamlMap refilled) {
+            full = refilled;
+        }
         Section section = new Section(format.root(), full, KeyPath.ROOT, bad, made);
         problems.addAll(crossCheck.problems(section));
         return problems.isEmpty() ? Checked.of(section) : Checked.failed(problems);

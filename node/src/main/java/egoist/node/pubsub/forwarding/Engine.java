@@ -10,10 +10,10 @@ import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.MessageSettings;
 import egoist.node.transport.MessageLinks;
 import egoist.node.view.NodeProblem;
+import egoist.protocol.NodePeer;
 import egoist.protocol.forwarding.dissemination.Interest;
 import egoist.protocol.forwarding.dissemination.NeighbourSet;
 import egoist.protocol.forwarding.dissemination.Packet;
-import egoist.protocol.fullview.Peer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -62,7 +62,7 @@ public final class Engine implements Lanes.Owner {
     private final boolean lowered;
     private final MessageLinks links;
     private final NodeThreads threads;
-    private final Consumer<Consumer<Peer>> onPeerThread;
+    private final Consumer<Consumer<NodePeer>> onPeerThread;
     private final SigningQueue queue;
     private final LongSupplier incarnation;
     private final LinkWatch watch;
@@ -123,7 +123,7 @@ public final class Engine implements Lanes.Owner {
             MessageSettings settings,
             MessageLinks links,
             NodeThreads threads,
-            Consumer<Consumer<Peer>> onPeerThread,
+            Consumer<Consumer<NodePeer>> onPeerThread,
             SigningQueue queue,
             LongSupplier incarnation,
             Outcomes outcomes,

@@ -1,12 +1,12 @@
 package egoist.node.pubsub.forwarding;
 
 import egoist.node.transport.MessageLinks;
+import egoist.protocol.NodePeer;
 import egoist.protocol.forwarding.Topology;
 import egoist.protocol.forwarding.dissemination.Interest;
 import egoist.protocol.forwarding.dissemination.MemberProfile;
 import egoist.protocol.forwarding.dissemination.NeighbourSet;
 import egoist.protocol.forwarding.dissemination.Profiles;
-import egoist.protocol.fullview.Peer;
 import egoist.protocol.metric.PathAlgebra;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,7 +42,7 @@ final class LinkWatch {
         this.needsTopology = needsTopology;
     }
 
-    View snapshot(Peer peer) {
+    View snapshot(NodePeer peer) {
         BitSet now = new BitSet();
         List<MemberProfile> announced = new ArrayList<>();
         for (int id = 0; id < links.ids(); id++) {

@@ -8,6 +8,7 @@ import egoist.node.view.Member;
 import egoist.protocol.metric.PathAlgebra;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,9 @@ public final class LinkGraph {
     private final GlobalId self;
     private final PathAlgebra algebra;
     private final Map<GlobalId, Map<GlobalId, Arc>> arcs = new HashMap<>();
+
+    /** The living members whose links are not known. */
+    private final Set<GlobalId> withUnknownLinks = new HashSet<>();
 
     private record Arc(int cost, long penalty) {}
 
@@ -92,6 +96,15 @@ public final class LinkGraph {
         return graph;
     }
 
+    /** Returns the graph of a node with a partial view, which knows who is alive, but no links of others. */
+    public static LinkGraph withoutLinks(List<Member> members) {
+        LinkGraph graph = new LinkGraph(GlobalId.parse(members.get(0).id()), PathAlgebra.ADDITIVE);
+        members.stream()
+                .filter(member -> member.state() == Member.State.ALIVE && !member.self())
+                .forEach(member -> graph.withUnknownLinks.add(GlobalId.parse(member.id())));
+        return graph;
+    }
+
     private void add(GlobalId from, GlobalId to, int cost) {
         arcs.computeIfAbsent(from, key -> new TreeMap<>()).put(to, new Arc(cost, 0));
         arcs.computeIfAbsent(to, key -> new TreeMap<>()).putIfAbsent(from, new Arc(cost, BACKWARDS));
@@ -106,9 +119,18 @@ public final class LinkGraph {
         return arcs.getOrDefault(member, Map.of()).keySet();
     }
 
-    /** Returns whether a third member has a link with that member, which shows that it is running. */
+    /** Returns whether two members have a link, or may have one that this node does not know. */
+    public boolean mayBeLinked(GlobalId one, @Nullable GlobalId other) {
+        return withUnknownLinks.contains(one) || neighbours(one).contains(other);
+    }
+
+    /**
+     * Returns whether a third member has a link with that member, which shows that it is running. If its links are not
+     * known, the list of members must vouch for it.
+     */
     public boolean isLinkedToOthers(GlobalId member) {
-        return neighbours(member).stream().anyMatch(neighbour -> !neighbour.equals(self));
+        return (withUnknownLinks.contains(member) && withUnknownLinks.size() > 1)
+                || neighbours(member).stream().anyMatch(neighbour -> !neighbour.equals(self));
     }
 
     /** Returns the relays of the best path from this node to a member, or empty if there is no path. */

@@ -159,7 +159,7 @@ public final class RouteChecks {
             boolean hidden = overlay.needsRelay(exit); // any reachable relay is assumed to reach the exit
             if (selector.reachableRelays(exit).stream()
                     .anyMatch(route -> !failures.isRefused(route)
-                            && (hidden || overlay.links().neighbours(exit).contains(route.relay())))) {
+                            && (hidden || overlay.links().mayBeLinked(exit, route.relay())))) {
                 return true;
             }
         }

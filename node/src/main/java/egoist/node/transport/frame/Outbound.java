@@ -232,7 +232,7 @@ public final class Outbound {
         start(dial);
     }
 
-    /** Dials a node whose connection broke, to check whether the node is alive. */
+    /** Passes on the connection to a node, or null if a dial fails. After a connection broke, that shows whether the node is alive. */
     public void verify(int local, FrameLinks.DialResult result) {
         KnownNode node = directory.record(local);
         FrameLink open = links.link(local);

@@ -347,11 +347,25 @@ public final class Handshake {
             if (node.isTooOld()) {
                 throw new Refused(node);
             }
+            if (node.hasPartialView() != context.hasPartialView()) {
+                throw otherView(node);
+            }
             clocks.met(hello, node, context.directory());
             return node;
         } catch (NodeRecords.BadRecord e) {
             throw new Refused(Reject.Reason.ADMISSION, String.valueOf(e.getMessage()), false);
         }
+    }
+
+    /** The text names both ends, because each of them shows it. */
+    private Refused otherView(KnownNode other) {
+        KnownNode self = context.directory().self();
+        String partial = (other.hasPartialView() ? other : self).name();
+        String full = (other.hasPartialView() ? self : other).name();
+        return new Refused(
+                Reject.Reason.VIEW,
+                partial + " has a partial view and " + full + " a full one; all members need the same protocol.view",
+                false);
     }
 
     private Admission proofs(Hello hello) throws IOException {

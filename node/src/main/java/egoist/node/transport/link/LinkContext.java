@@ -92,6 +92,7 @@ public record LinkContext(
                     new NodeRecords(settings.credentials(), settings.overlay(), settings.dataDirectory());
             verifier.reach(StoredReach.initial(settings));
             verifier.links(LinkSettings.of(settings.peer()));
+            verifier.partialView(settings.peer().hasPartialView());
             Endpoint listen = new Endpoint(settings.listen().host(), server.getLocalPort());
             DnsCache names = new DnsCache(settings.underlay()::lookUp);
             OwnEndpoints own = new OwnEndpoints(listen, settings.advertised(), LocalNetwork.KERNEL);
@@ -128,6 +129,10 @@ public record LinkContext(
         } catch (GeneralSecurityException e) {
             throw new IOException("the credentials cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    public boolean hasPartialView() {
+        return settings.peer().hasPartialView();
     }
 
     /** Counts and reports a rejected input. The log limits repeated lines. */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AddressBook implements AutoCloseable {
     /** The maximum number of addresses tried for one node. */
-    private static final int MAX_ADDRESSES = 8;
+    public static final int MAX_ADDRESSES = 8;
 
     private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(3);
 

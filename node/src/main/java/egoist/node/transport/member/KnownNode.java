@@ -173,6 +173,10 @@ public record KnownNode(
         return new Access.Confirmation(id.toString(), name, lists != null, lists == null ? List.of() : lists);
     }
 
+    public boolean hasPartialView() {
+        return stated.getPartialView();
+    }
+
     public boolean isHidden() {
         return reach.kind() == Reachability.Kind.HIDDEN;
     }

@@ -171,6 +171,11 @@ public final class LostMembers {
         return linked.contains(id.toString());
     }
 
+    /** Returns the number of members to which a path leads. */
+    public synchronized int withPath() {
+        return linked.size();
+    }
+
     /** Returns whether no path leads to any member. */
     public synchronized boolean isAlone() {
         return linked.isEmpty();

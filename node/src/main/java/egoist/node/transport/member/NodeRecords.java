@@ -67,6 +67,7 @@ public final class NodeRecords {
     private volatile int maxRelayed;
     private volatile MessageProfile profile = MessageProfile.getDefaultInstance();
     private volatile long retainingRun;
+    private volatile boolean partialView;
     private volatile @Nullable LinkSettings links;
     private volatile Reachability reach = Reachability.OPEN;
 
@@ -141,6 +142,11 @@ public final class NodeRecords {
     /** Makes this node's future records state that one of its runs retains messages. */
     public void retainingRun(long run) {
         retainingRun = run;
+    }
+
+    /** Sets whether this node's future records state that it has a partial view. */
+    public void partialView(boolean partial) {
+        partialView = partial;
     }
 
     /** Sets what this node's future records state about its choice of links. */
@@ -237,6 +243,7 @@ public final class NodeRecords {
                 .setMessageProfile(wants)
                 .setRenewalRole(renewalRole())
                 .setRetainingRun(retainingRun)
+                .setPartialView(partialView)
                 .setVersion(Version.text())
                 .addAllFurther(
                         endpoints.stream().skip(1).map(NodeRecords::address).toList())

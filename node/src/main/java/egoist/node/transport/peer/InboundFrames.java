@@ -124,6 +124,9 @@ public final class InboundFrames implements LinkConnection.FrameReceiver {
         void letter(LinkConnection from, Letter letter);
 
         void relayed(LinkConnection from, RelayedLetter letter);
+
+        /** Handles a frame that only nodes with partial views exchange. Returns false if it is malformed or unexpected. */
+        boolean ofPartialView(LinkConnection from, LinkEnvelope frame);
     }
 
     /** The decoding state of one connection. */
@@ -349,7 +352,9 @@ public final class InboundFrames implements LinkConnection.FrameReceiver {
 
     private void linkFrame(LinkConnection from, Session session, LinkEnvelope envelope, int length) {
         String kind = envelope.getBodyCase().name().toLowerCase(Locale.ROOT);
-        context.counters().received(kind, length + (long) Frames.HEADER);
+        if (!envelope.hasView()) { // that is counted by the kind of its message
+            context.counters().received(kind, length + (long) Frames.HEADER);
+        }
         switch (envelope.getBodyCase()) {
             case RECORDS -> {
                 boolean learned = records(from, envelope.getRecords());
@@ -391,6 +396,11 @@ public final class InboundFrames implements LinkConnection.FrameReceiver {
             case EXPIRIES ->
                 verify(from, "a malformed certificate", () -> hooks.expiries(from, envelope.getExpiries()));
             case RELAYED_LETTER -> hooks.relayed(from, envelope.getRelayedLetter());
+            case VIEW, RECORD_DIGESTS -> {
+                if (!hooks.ofPartialView(from, envelope)) {
+                    gate.refuse(from, new AnnouncementGate.Fault("malformed", 20));
+                }
+            }
             case FAREWELL -> from.close(LinkConnection.IDLE);
             case REJECT -> rejected(from, envelope.getReject());
             case HELLO, ADMISSION, BODY_NOT_SET ->

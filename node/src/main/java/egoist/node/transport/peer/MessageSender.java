@@ -77,6 +77,18 @@ public final class MessageSender {
         }
     }
 
+    /** Sends a message when the connection to a node stands, however long its handshake takes. */
+    public void sendOnceConnected(int to, Message message, Runnable ifUnreachable) {
+        List<OutgoingFrame> frames = frames(to, message);
+        outbound.verify(to, link -> {
+            if (link == null) {
+                ifUnreachable.run();
+            } else {
+                frames.forEach(frame -> outbound.sendFrame(to, frame));
+            }
+        });
+    }
+
     private List<OutgoingFrame> frames(int to, Message message) {
         List<OutgoingFrame> frames = new ArrayList<>();
         FrameLink link = links.link(to);

@@ -15,6 +15,7 @@ import egoist.protocol.message.Pong;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,6 +34,7 @@ public final class Pinger {
     private static final long NANOS_PER_MICRO = 1000;
     private static final int MAX_ASKED = 8192;
     private static final long VERIFY_NANOS = 1_000_000_000L;
+    private static final long SPREAD_NANOS = 10_000_000_000L;
     private static final String NOT_YET = "none";
 
     private final LinkContext context;
@@ -51,6 +53,7 @@ public final class Pinger {
     private final Map<Question, Asked> asked = new ConcurrentHashMap<>();
     private final Map<Integer, Path> paths = new ConcurrentHashMap<>();
     private volatile long sweptNanos;
+    private volatile OptionalLong firstDatagramNanos = OptionalLong.empty();
     /** The test for members that show no sign of running. Only the node's schedule dials them, and no ping does. */
     private final IntPredicate absent;
 
@@ -94,6 +97,7 @@ public final class Pinger {
         /** When a new source address of the node was last pinged. */
         private volatile long verifiedNanos = context.clock().nanos() - VERIFY_NANOS;
 
+        private volatile long measuredNanos;
         private volatile long roundTripMicros = -1;
         private volatile long steadyMicros = -1;
         /** The number of pings since the last reply, by datagram or on the connection. */
@@ -188,12 +192,27 @@ public final class Pinger {
         if (stream) {
             pingOnConnection(to, ping);
         } else {
-            boolean unknownThere = path.answeredBy != node.issuedMicros()
-                    || path.knownBy != ownIssuedMicros()
-                    || path.misses.get() > 0;
             path.unanswered.incrementAndGet();
-            datagram(to, node, ping.sentMicros(), unknownThere);
+            datagram(to, node, ping.sentMicros(), mayLackOwnRecord(to, node));
         }
+    }
+
+    /**
+     * Returns whether this node's record should precede a datagram to a node. With a partial view, most datagrams are the
+     * first to their receivers, so a node sends its record along only until flooding has surely spread it.
+     */
+    public boolean mayLackOwnRecord(int to, KnownNode node) {
+        Path path = path(to);
+        boolean unconfirmed = path.answeredBy != node.issuedMicros() || path.knownBy != ownIssuedMicros();
+        return path.misses.get() > 0 || (unconfirmed && (!context.hasPartialView() || isNewcomer(to)));
+    }
+
+    private boolean isNewcomer(int to) {
+        long now = context.clock().nanos();
+        if (firstDatagramNanos.isEmpty()) {
+            firstDatagramNanos = OptionalLong.of(now);
+        }
+        return now - firstDatagramNanos.getAsLong() < SPREAD_NANOS && !outbound.isConnected(to);
     }
 
     /** Sends a ping over the connection to a node, which is opened if necessary. */
@@ -221,9 +240,13 @@ public final class Pinger {
     public void heardFrom(int from, KnownNode node, InetSocketAddress source) {
 
         context.addresses().heardFrom(node, source);
-        if (!node.isHidden() || source.equals(context.addresses().confirmed(node))) {
-            return;
+        if (node.isHidden() && !source.equals(context.addresses().confirmed(node))) {
+            confirm(from, node, source);
         }
+    }
+
+    /** Pings a node at an address that is not known to be its own, at most once a second. */
+    public void confirm(int from, KnownNode node, InetSocketAddress source) {
         Path path = path(from);
         long now = context.clock().nanos();
         if (now - path.verifiedNanos >= VERIFY_NANOS) {
@@ -299,8 +322,10 @@ public final class Pinger {
     /**
      * Handles a reply that arrived as a datagram. A ping that was sent together with this node's record is repeated,
      * because its round trip included the time to verify the record.
+     *
+     * @return whether it answers a ping of this node
      */
-    public void ponged(int from, KnownNode node, ProbeRecord probe, long atNanos) {
+    public boolean ponged(int from, KnownNode node, ProbeRecord probe, long atNanos) {
         Path path = path(from);
         Flight flight = flights.get(probe.nonce());
         if (flight != null && flight.to == from && flight.at != null) {
@@ -312,12 +337,14 @@ public final class Pinger {
             path.knownBy = ownIssuedMicros();
             path.misses.set(0);
             datagram(from, node, probe.t1(), false);
-            return;
+            return true;
         }
-        if (answered(from, probe.nonce(), atNanos, probe.heldMicros(), probe.loadThousandths(), "udp")) {
+        boolean expected = answered(from, probe.nonce(), atNanos, probe.heldMicros(), probe.loadThousandths(), "udp");
+        if (expected) {
             path.answeredBy = node.issuedMicros();
             path.misses.set(0);
         }
+        return expected;
     }
 
     /** Handles a reply that arrived on a connection. A ping that had to wait for the connection is repeated. */
@@ -339,17 +366,35 @@ public final class Pinger {
         }
         long wholeMicros = (atNanos - flight.sentNanos) / NANOS_PER_MICRO;
         long roundTrip = Math.max(1, wholeMicros - Math.min(heldMicros, wholeMicros));
+        String before = path(from).by;
+        boolean anew = !before.equals(by) && !before.equals(NOT_YET);
+        // The fastest of all pings needs no averaging.
+        boolean constant = context.settings().underlay().hasConstantDelays();
+        delivery.pong(from, measured(from, roundTrip, by), Math.max(0, load), anew || constant);
+        return true;
+    }
+
+    /** Records the round trip of a survey, and returns the time that the peer is to use. */
+    public long surveyed(int from, long roundTripMicros, boolean byDatagram) {
+        return measured(from, roundTripMicros, byDatagram ? "udp" : "tcp");
+    }
+
+    private long measured(int from, long roundTrip, String by) {
         Path path = path(from);
         path.unanswered.set(0);
         boolean constant = context.settings().underlay().hasConstantDelays();
         long earlier = constant ? path.steadyMicros : path.roundTripMicros;
         path.steadyMicros = earlier < 0 ? roundTrip : Math.min(roundTrip, earlier);
         path.roundTripMicros = roundTrip;
-        boolean anew = !path.by.equals(by) && !path.by.equals(NOT_YET);
+        path.measuredNanos = context.clock().nanos();
         path.by = by;
-        // The fastest of all pings needs no averaging.
-        delivery.pong(from, constant ? path.steadyMicros : roundTrip, Math.max(0, load), anew || constant);
-        return true;
+        return constant ? path.steadyMicros : roundTrip;
+    }
+
+    /** Returns whether a round trip to a node has ended since a time. */
+    public boolean isMeasuredSince(int local, long nanos) {
+        Path path = paths.get(local);
+        return path != null && path.roundTripMicros >= 0 && path.measuredNanos - nanos >= 0;
     }
 
     /** Counts the pings that have timed out as missed. */

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The node's UDP socket, which sends and receives pings, their replies and the other probes that measure the network.
  * It also carries the datagram in which a node introduces itself with its signed addresses and keys. Only authenticated
- * datagrams are answered, and a reply is never longer than its request, which prevents amplification attacks.
+ * datagrams are answered, and the reply to a probe is never longer than the probe, which prevents amplification attacks.
  *
  * <p>The UDP traffic that the node forwards for applications shares this socket. Sending never blocks, so an
  * application that saturates the network cannot stall the thread that sends a probe.
@@ -46,6 +46,12 @@ public final class ProbeSocket implements AutoCloseable {
 
     /** The type of a datagram that travels towards the node with the client. */
     public static final byte TO_ENTRY = 33;
+
+    /** The type of a datagram between two peers with partial views. */
+    public static final byte VIEW = 34;
+
+    /** The reason for rejecting a datagram that has arrived before, as it does if it is sent to several addresses. */
+    public static final String REPEATED = "udp-repeated";
 
     /**
      * The length of the header of an introduction, the datagram that carries the sender's record: magic, version, type
@@ -97,6 +103,10 @@ public final class ProbeSocket implements AutoCloseable {
         /** Handles a datagram of a UDP forward. Returns the reason if it is rejected, otherwise null. */
         @Nullable
         String flow(InetSocketAddress from, byte type, byte[] bytes, int length);
+
+        /** Handles a datagram of a partial view. Returns the reason if it is rejected, otherwise null. */
+        @Nullable
+        String view(InetSocketAddress from, byte[] bytes, int length, long atNanos);
     }
 
     public ProbeSocket(LinkContext context, ProbeKeys keys, DatagramChannel socket) throws IOException {
@@ -165,11 +175,16 @@ public final class ProbeSocket implements AutoCloseable {
         if (key == null) {
             return;
         }
+        byte[] datagram = probe.encode(tag, key);
+        send(to, at, bytes == datagram.length ? datagram : Arrays.copyOf(datagram, bytes), kind(probe), introduce);
+    }
+
+    /** Sends an authenticated datagram, preceded by this node's record if {@code introduce} is true. */
+    public void send(KnownNode to, InetSocketAddress at, byte[] datagram, String kind, boolean introduce) {
         if (introduce) {
             transmit(to, at, introduction(), "introduction");
         }
-        byte[] datagram = probe.encode(tag, key);
-        transmit(to, at, bytes == datagram.length ? datagram : Arrays.copyOf(datagram, bytes), kind(probe));
+        transmit(to, at, datagram, kind);
     }
 
     /** Writes the header into a datagram of a UDP forward and sends it. The caller may reuse the array at once. */
@@ -295,7 +310,7 @@ public final class ProbeSocket implements AutoCloseable {
 
     private void reject(String reason, long nowNanos) {
         boolean forPredecessor = reason.equals("udp-mac") || reason.equals("udp-unknown-sender");
-        if (forPredecessor && nowNanos - startNanos < INTRODUCED_NANOS) {
+        if (reason.equals(REPEATED) || (forPredecessor && nowNanos - startNanos < INTRODUCED_NANOS)) {
             context.counters().rejected(reason);
         } else {
             // Source addresses can be forged, so report the rejection without the address. The log then applies
@@ -313,6 +328,9 @@ public final class ProbeSocket implements AutoCloseable {
         }
         if (bytes[3] == TO_EXIT || bytes[3] == TO_ENTRY) {
             return Objects.requireNonNull(receiver).flow(at, bytes[3], bytes, length);
+        }
+        if (bytes[3] == VIEW && context.hasPartialView()) {
+            return Objects.requireNonNull(receiver).view(at, bytes, length, nowNanos);
         }
         if (bytes[3] == ProbeRecord.INTRODUCTION) {
             return introduced(source, bytes, length);

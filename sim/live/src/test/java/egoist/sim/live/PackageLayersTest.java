@@ -77,6 +77,7 @@ class PackageLayersTest {
         node.transport.admission
         node.transport.link
         node.transport.peer node.transport.probe
+        node.transport.partial
         node.transport
 
         streams: protocol common overlay
