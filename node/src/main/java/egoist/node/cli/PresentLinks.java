@@ -34,7 +34,7 @@ record PresentLinks(JsonNode members, JsonNode graph, JsonNode settings) {
      * result.
      */
     String writeMembers(Path file) {
-        if (!remove(file, MemberTable.HEADER)) {
+        if (!remove(file, MemberTable.COLUMNS)) {
             return file + " exists already, so the members' policies are not written";
         }
         Set<String> measured = members.valueStream()
@@ -45,7 +45,7 @@ record PresentLinks(JsonNode members, JsonNode graph, JsonNode settings) {
                 settings.valueStream()
                         .filter(member -> measured.contains(member.path("id").asString("")))
                         .map(member -> MemberTable.row(member.path("name").asString(""), member))
-                        .collect(Collectors.joining("", MemberTable.HEADER, "")));
+                        .collect(Collectors.joining("", MemberTable.header(settings), "")));
         return "wrote the members' policies to " + file;
     }
 

@@ -1,6 +1,7 @@
 package egoist.io;
 
 import java.util.StringJoiner;
+import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -9,9 +10,20 @@ import tools.jackson.databind.JsonNode;
  * neighbour selection policy, and its number of links.
  */
 public final class MemberTable {
-    public static final String HEADER = "name,hidden,policy,k,options\n";
+    /** The columns that every such file begins with. */
+    public static final String COLUMNS = "name,hidden,policy,k,options";
 
     private MemberTable() {}
+
+    /** Returns the first line for items of {@code /v1/members}. Only an overlay with partial views has the column {@code view}. */
+    public static String header(Iterable<JsonNode> members) {
+        boolean partial = StreamSupport.stream(members.spliterator(), false).anyMatch(MemberTable::hasPartialView);
+        return COLUMNS + (partial ? ",view\n" : "\n");
+    }
+
+    private static boolean hasPartialView(JsonNode member) {
+        return member.path("view").asString("").equals("partial");
+    }
 
     /** Returns the line for an item of {@code /v1/members}. The policy is empty if the member does not state all of it. */
     public static String row(String name, JsonNode member) {
@@ -25,6 +37,6 @@ public final class MemberTable {
                         stated ? Csv.quoted(member.path("policy").asString("")) : "",
                         stated ? String.valueOf(Math.max(1, member.path("k").asInt(1))) : "",
                         Csv.quoted(options.toString()))
-                + "\n";
+                + (hasPartialView(member) ? ",partial\n" : "\n");
     }
 }

@@ -8,6 +8,7 @@ import egoist.sim.deploy.NodeMeasurements;
 import egoist.sim.input.DataException;
 import egoist.sim.run.RunFolder;
 import egoist.sim.run.ShippedScenarios;
+import egoist.sim.scenario.file.MemberFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,15 @@ import tools.jackson.databind.node.JsonNodeFactory;
         })
 final class WhatIfCommand implements Callable<Integer> {
     private static final List<String> NODE_OPTIONS = List.of("--api", "--config");
+
+    /** An overlay with partial views is simulated with its own peer, and with policies that can run on that. */
+    private static final List<String> WITH_PARTIAL_VIEWS = List.of(
+            "--set=mode=protocol",
+            "--set=protocol.view=partial",
+            "--set=policies=bounded-best-response,close-random,bitcoin",
+            "--set=duration=20m",
+            "--set=warmup=15m",
+            "--set=sample=1m");
 
     @Parameters(
             arity = "0..1",
@@ -130,6 +140,9 @@ final class WhatIfCommand implements Callable<Integer> {
         if (Files.isRegularFile(delays) && listsPlaces(delays)) {
             ofRun.add(0, "--set=network.latency.format=" + PlacesFormat.ID);
         }
+        if (hasPartialViews(delays)) {
+            ofRun.addAll(0, WITH_PARTIAL_VIEWS);
+        }
         if (source == null || Files.isDirectory(source)) {
             // Egoist has written these delays itself. Within one data centre, they are too low to be taken for ms.
             ofRun.add(0, "--set=network.latency.unit=ms");
@@ -147,6 +160,16 @@ final class WhatIfCommand implements Callable<Integer> {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .parseArgs(ofRun.toArray(String[]::new));
         return run.call();
+    }
+
+    private static boolean hasPartialViews(Path delays) {
+        try {
+            return MemberFile.read(DataFile.beside(delays, "members"))
+                    .filter(MemberFile::partialViews)
+                    .isPresent();
+        } catch (DataException e) {
+            return false; // the run reports it
+        }
     }
 
     private static boolean listsPlaces(Path file) {

@@ -91,7 +91,7 @@ public final class DeployFacts {
                         "policy", entry.label(),
                         "k", k,
                         "entry", yaml(entry.selection()),
-                        "obstacle", obstacle(entry, k, overlay))));
+                        "obstacle", obstacle(entry, k, overlay, scenario.partialViews()))));
             }
         }
         facts.put("rows", rows);
@@ -118,7 +118,8 @@ public final class DeployFacts {
     }
 
     /** Returns why a policy must not be recommended, as a clause after its label; empty if it may be. */
-    private static String obstacle(Scenario.Chosen<WiringPolicy> entry, int k, PresentOverlay overlay) {
+    private static String obstacle(
+            Scenario.Chosen<WiringPolicy> entry, int k, PresentOverlay overlay, boolean partialViews) {
         if (entry.selection().program() != null) {
             return "is a program, so name it in each node.yaml";
         }
@@ -136,7 +137,8 @@ public final class DeployFacts {
         Map<String, String> options = new TreeMap<>();
         entry.selection().values().forEach((key, value) -> options.put(key, String.valueOf(value)));
         try {
-            PeerConfig node = new PeerRecipe(k, entry.name(), options, "delay", Map.of(), null).config();
+            Map<String, String> view = Map.of("view", partialViews ? "partial" : "full");
+            PeerConfig node = new PeerRecipe(k, entry.name(), options, "delay", view, null).config();
             HiddenMembers members = overlay.reach();
             return members.exceedOneWayLinks(node.policy(), node.degree())
                             || members.exceedInLinks(node.policy(), node.degree())

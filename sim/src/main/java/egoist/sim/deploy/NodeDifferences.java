@@ -1,7 +1,6 @@
 package egoist.sim.deploy;
 
 import egoist.protocol.policy.WiringPolicy;
-import egoist.protocol.policy.runtime.Budgeted;
 import egoist.protocol.policy.runtime.RingSetting;
 import egoist.protocol.policy.runtime.StudyPolicies;
 import egoist.sim.policy.PolicyProfile;
@@ -24,9 +23,7 @@ public final class NodeDifferences {
             return List.of();
         }
         List<String> notes = new ArrayList<>();
-        if (scenario.partialViews()) {
-            notes.add("nodes have full views, so set 'protocol.view: full' to predict them");
-        }
+
         for (Scenario.Chosen<WiringPolicy> entry : scenario.policies()) {
             for (int k : entry.label().equals(PresentOverlay.TODAY) ? List.<Integer>of() : scenario.degrees()) {
                 of(entry.name(), entry.made(), k, scenario.peers().get(0))
@@ -55,9 +52,7 @@ public final class NodeDifferences {
         if (!notLive.isEmpty()) {
             return "chooses other links on nodes: " + notLive;
         }
-        if (Budgeted.kbpsOf(policy) > 0) {
-            return "has a budget, which nodes refuse";
-        }
+
         return policy.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS && k % 2 == 1 && k > 1
                 ? "opens fewer links on nodes with the odd k = " + k + ", which they round down to " + (k - 1)
                         + "; study an even k"

@@ -194,7 +194,7 @@ public record RecordingFiles(List<Summary.Row> rows, List<String> notes) {
     }
 
     private static void writeMembers(Path directory, Recording recording, List<String> names) throws IOException {
-        StringBuilder text = new StringBuilder(MemberTable.HEADER);
+        StringBuilder text = new StringBuilder(MemberTable.header(recording.latest.values()));
         for (int member : recording.last().links().keySet()) {
             JsonNode latest =
                     recording.latest.get(recording.members().get(member).id());

@@ -83,9 +83,7 @@ final class TodaysLinks {
             return "there is no " + links(delays).getFileName()
                     + " beside the delays; list the present links in it, as from,to";
         }
-        if (scenario.partialViews()) {
-            return "peers with partial views cannot follow a file of links";
-        }
+
         if (scenario.network().latency().maxPeers() < members) {
             return "some of the " + members
                     + " members are left out for missing delays; 'network.latency.coverage: 0' keeps them";

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param policies the policy of each member that states one
  * @param reach how many members are behind a NAT or firewall, and how many are reachable
+ * @param partialViews whether the overlay has {@code protocol.view: partial}
  */
-public record MemberFile(Path file, List<Policy> policies, HiddenMembers reach) {
+public record MemberFile(Path file, List<Policy> policies, HiddenMembers reach, boolean partialViews) {
     /** A policy as a member has configured it. */
     public record Policy(String name, Map<String, String> options, int degree) {}
 
@@ -47,6 +48,7 @@ public record MemberFile(Path file, List<Policy> policies, HiddenMembers reach) 
             List<Policy> policies = new ArrayList<>();
             int hidden = 0;
             int open = 0;
+            boolean partial = false;
             for (Table.Row row = table.next(); row != null; row = table.next()) {
                 if (row.isRemark(0)) {
                     continue;
@@ -59,11 +61,12 @@ public record MemberFile(Path file, List<Policy> policies, HiddenMembers reach) 
                 } else {
                     throw row.wrong(header.column("hidden"), "'hidden' must be true or false, not '" + flag + "'");
                 }
+                partial |= cell(header, row, "view").equals("partial");
                 if (!cell(header, row, "policy").isEmpty()) {
                     policies.add(policy(header, row));
                 }
             }
-            return Optional.of(new MemberFile(file, policies, new HiddenMembers(hidden, open)));
+            return Optional.of(new MemberFile(file, policies, new HiddenMembers(hidden, open), partial));
         }
     }
 
