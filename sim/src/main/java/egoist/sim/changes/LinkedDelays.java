@@ -19,12 +19,15 @@ public final class LinkedDelays {
     private final List<LinkedPairs.Link> links = new ArrayList<>();
     private final Set<BestChanges.Rows> estimated = new HashSet<>();
 
+    /** Each linked pair of peers, with the smaller id first. */
+    private final Set<List<Integer>> linked = new HashSet<>();
+
     public LinkedDelays(LatencyModel latency, int peers, SeedStreams seeds) {
         this.latency = latency;
         this.measured = latency.place(peers, seeds);
     }
 
-    public boolean isMeasured(int from, int to) {
+    private boolean isMeasured(int from, int to) {
         return measured.oneWayMicros(from, to, 0) >= 0;
     }
 
@@ -34,9 +37,19 @@ public final class LinkedDelays {
      * @param micros the delay that the overlay has announced for it, or -1
      */
     public void add(int from, int to, int micros) {
+        linked.add(List.of(Math.min(from, to), Math.max(from, to)));
         links.add(new LinkedPairs.Link(measured.row(from), measured.row(to), micros));
         noteIfUnmeasured(from, to);
         noteIfUnmeasured(to, from);
+    }
+
+    /** Notes a link of which only the directions that carry traffic need a delay. */
+    public void addUsed(int from, int to, boolean bothWays) {
+        if (isMeasured(from, to) && (!bothWays || isMeasured(to, from))) {
+            linked.add(List.of(Math.min(from, to), Math.max(from, to)));
+        } else {
+            add(from, to, -1);
+        }
     }
 
     private void noteIfUnmeasured(int from, int to) {
@@ -52,6 +65,6 @@ public final class LinkedDelays {
 
     /** Returns the model with these delays, for the baseline and the other policies alike. */
     public LatencyModel completed() {
-        return !links.isEmpty() && latency instanceof LinkedPairs pairs ? pairs.linking(links) : latency;
+        return !links.isEmpty() && latency instanceof LinkedPairs pairs ? pairs.linking(links, linked.size()) : latency;
     }
 }

@@ -5,6 +5,7 @@ import egoist.sim.input.Node;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Estimates the delays of the links for which a topology file gives no delay. A link's delay is the time that light in
@@ -26,6 +27,20 @@ final class GeographicLinks {
     GeographicLinks(List<Node> nodes, List<BitSet> links) {
         this.nodes = nodes;
         this.links = links;
+    }
+
+    /** Returns the links of the nodes without a location, each in both directions. */
+    GeographicLinks reversedAtJunctions() {
+        List<BitSet> both = Stream.generate(BitSet::new).limit(nodes.size()).toList();
+        for (int from = 0; from < nodes.size(); from++) {
+            for (int to : links.get(from).stream().toArray()) {
+                if (!nodes.get(from).located() || !nodes.get(to).located()) {
+                    both.get(from).set(to);
+                    both.get(to).set(from);
+                }
+            }
+        }
+        return new GeographicLinks(nodes, both);
     }
 
     void addTo(Topology topology) {

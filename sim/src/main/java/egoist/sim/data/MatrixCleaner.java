@@ -233,9 +233,10 @@ public final class MatrixCleaner {
                 warnings.add(zeros + " and are read as very short delays; if they were not measured, set 'missing: 0'");
             case UNCLEAR ->
                 throw DataException.in(
-                        file.path(),
-                        zeros
-                                + ", which can mean no reply or almost no delay; set 'missing: 0' for the former or 'missing: none' for the latter");
+                                file.path(),
+                                zeros
+                                        + ", which can mean no reply or almost no delay; set 'missing: 0' for the former or 'missing: none' for the latter")
+                        .proposing("missing", "0");
         }
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,13 +55,20 @@ public final class NodeLabels {
         for (int row = 0; row < read.size(); row++) {
             Node label = labels.get(row);
             Node own = read.nodes().get(row);
-            nodes.add(
-                    label.name().isEmpty()
-                            ? own
-                            : new Node(label.name(), label.latitude(), label.longitude(), own.id()));
+            nodes.add(label.name().isEmpty() ? own : labelled(own, label));
         }
         return new Measurements(
                 nodes, read.values(), read.summary().withNames("file " + source.getFileName()), read.diagonal());
+    }
+
+    /** The node is still found by the names that the measurements give it. */
+    private static Node labelled(Node own, Node label) {
+        List<String> others = new ArrayList<>(label.otherNames());
+        others.addAll(own.otherNames());
+        if (!own.name().isEmpty() && !own.name().equals(label.name())) {
+            others.add(own.name());
+        }
+        return label.withId(own.id()).withOtherNames(others);
     }
 
     /**
@@ -85,6 +93,12 @@ public final class NodeLabels {
             int latitude = header.column("lat", "latitude");
             int longitude = header.column("lon", "lng", "longitude");
             int name = name(header, index, latitude, longitude);
+            List<String> titles = header.cells();
+            List<Integer> others = IntStream.range(0, titles.size())
+                    .filter(column -> !titles.get(column).isEmpty())
+                    .filter(column -> column != index && column != name && column != latitude && column != longitude)
+                    .boxed()
+                    .toList();
             int lines = 0;
             for (Table.Row line = table.next(); line != null; line = table.next()) {
                 if (line.isRemark(index)) {
@@ -101,13 +115,17 @@ public final class NodeLabels {
                 nodes.set(
                         Integer.parseInt(row),
                         new Node(
-                                SpreadsheetText.read(line.text(name)),
-                                latitude < 0
-                                        ? Double.NaN
-                                        : line.amount(latitude).number(),
-                                longitude < 0
-                                        ? Double.NaN
-                                        : line.amount(longitude).number()));
+                                        SpreadsheetText.read(line.text(name)),
+                                        latitude < 0
+                                                ? Double.NaN
+                                                : line.amount(latitude).number(),
+                                        longitude < 0
+                                                ? Double.NaN
+                                                : line.amount(longitude).number())
+                                .withOtherNames(others.stream()
+                                        .map(line::text)
+                                        .map(cell -> Amount.of(cell).isNumber() ? "" : SpreadsheetText.read(cell))
+                                        .toList()));
                 lines++;
             }
             return own || lines == rows ? nodes : null;

@@ -81,11 +81,13 @@ public final class PairValues {
         }
         if (value > options.quantity().max()) {
             throw DataException.in(
-                    file.path(),
-                    "the value from '" + ErrorWording.excerpt(nodes.get(from).name()) + "' to '"
-                            + ErrorWording.excerpt(nodes.get(to).name())
-                            + "' is too large; " + ValueScale.smallerUnits(options.quantity())
-                            + "; if it marks a lost probe, set 'missing' to it");
+                            file.path(),
+                            "the value from '"
+                                    + ErrorWording.excerpt(nodes.get(from).name()) + "' to '"
+                                    + ErrorWording.excerpt(nodes.get(to).name())
+                                    + "' is too large; " + ValueScale.smallerUnits(options.quantity())
+                                    + "; if it marks a lost probe, set 'missing' to it")
+                    .proposing(ValueScale.smallerUnit(options.quantity()));
         }
         // A zero is stored unchanged and interpreted only after the whole file has been read, because it may mark a
         // lost probe.

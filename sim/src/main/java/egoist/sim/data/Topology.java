@@ -6,6 +6,8 @@ import egoist.protocol.overlay.MultiSourcePaths;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.ShortestPaths;
 import egoist.sim.input.DataException;
+import egoist.sim.input.DataException.Proposal;
+import egoist.sim.input.Estimate;
 import egoist.sim.input.Node;
 import egoist.sim.input.ReadChoices;
 import egoist.sim.input.ReadSummary;
@@ -55,6 +57,8 @@ public final class Topology {
 
     private List<String> unusedAttributes = List.of();
     private String furtherAdvice = "";
+    private String doubt = "";
+    private Map<String, String> advisedSettings = Map.of();
     private boolean preferShortestPaths;
     private boolean anyValue;
 
@@ -71,12 +75,18 @@ public final class Topology {
      * @param name the node's name; if it is empty, the key is used as the name
      */
     public int node(String key, String name, double latitude, double longitude) {
+        return node(new Node(name.isEmpty() ? key : name, latitude, longitude, key));
+    }
+
+    /** Adds a node to which links refer by its id, and returns its row. */
+    public int node(Node node) {
+        String key = node.id();
         if (rows.containsKey(key)) {
             throw DataException.in(file.path(), "two nodes have the id '" + ErrorWording.excerpt(key) + "'");
         }
         Measurements.requireSupportedSize(file, nodes.size() + 1);
         rows.put(key, nodes.size());
-        nodes.add(new Node(name.isEmpty() ? key : name, latitude, longitude, key));
+        nodes.add(node);
         links.add(new int[0]);
         unvalued.add(new BitSet());
         return nodes.size() - 1;
@@ -119,10 +129,12 @@ public final class Topology {
         }
         if (value < 0 || value > algebra.mostOfLink()) {
             throw DataException.in(
-                    file.path(),
-                    "the link from '" + ErrorWording.excerpt(nodes.get(from).name()) + "' to '"
-                            + ErrorWording.excerpt(nodes.get(to).name())
-                            + "' has a value out of range; " + ValueScale.smallerUnits(options.quantity()));
+                            file.path(),
+                            "the link from '"
+                                    + ErrorWording.excerpt(nodes.get(from).name()) + "' to '"
+                                    + ErrorWording.excerpt(nodes.get(to).name())
+                                    + "' has a value out of range; " + ValueScale.smallerUnits(options.quantity()))
+                    .proposing(ValueScale.smallerUnit(options.quantity()));
         }
         int[] row = row(from, to + 1);
         int rounded = (int) Math.max(1, Math.round(value));
@@ -154,13 +166,7 @@ public final class Topology {
     }
 
     public void locate(int row, double latitude, double longitude) {
-        nodes.set(
-                row,
-                new Node(
-                        nodes.get(row).name(),
-                        latitude,
-                        longitude,
-                        nodes.get(row).id()));
+        nodes.set(row, nodes.get(row).at(latitude, longitude));
     }
 
     public boolean hasLocations() {
@@ -169,6 +175,11 @@ public final class Topology {
 
     public void markJunction(int row) {
         junctions.set(row);
+    }
+
+    /** Records why it is unclear whether the links are directed. If that matters, the setting {@code mirror} must say it. */
+    public void doubtDirection(String reason) {
+        doubt = reason;
     }
 
     /**
@@ -181,11 +192,12 @@ public final class Topology {
 
     /**
      * Records the names of the file's numeric edge attributes. If no link has a value, the error message suggests
-     * these attributes to the user, and ends with the advice.
+     * these attributes to the user, and ends with the advice, which proposes the settings.
      */
-    public void suggest(List<String> attributes, String advice) {
+    public void suggest(List<String> attributes, String advice, Map<String, String> settings) {
         unusedAttributes = attributes;
         furtherAdvice = advice;
+        advisedSettings = settings;
     }
 
     public void note(String sentence) {
@@ -207,13 +219,19 @@ public final class Topology {
                             : "has no links");
         }
         boolean valuesInFile = anyValue;
+        long stated = Symmetry.linkedPairs(matrix());
         if (algebra == PathAlgebra.ADDITIVE) {
             addGeographicLinks();
         } else {
             addAccessLinks();
         }
         if (!anyValue) {
-            throw DataException.in(file.path(), noValues() + furtherAdvice);
+            // The names of the suggested attributes say nothing about their values.
+            throw DataException.in(file.path(), noValues() + furtherAdvice)
+                    .proposing(
+                            unusedAttributes.isEmpty()
+                                    ? new Proposal(advisedSettings, false)
+                                    : new Proposal(Map.of("value", unusedAttributes.get(0)), true));
         }
         int[][] values = matrix();
         List<Node> named = Node.uniquelyNamed(file.path(), nodes);
@@ -223,7 +241,19 @@ public final class Topology {
         if (kept.length < size()) {
             notes.add(ErrorWording.count(size() - kept.length, "junction") + " without a location left out as nodes");
         }
-        int[][] result = applyPaths(kept.length == size() ? values : select(values, kept));
+        int[][] direct = kept.length == size() ? values : select(values, kept);
+        if (addReverses(direct) && algebra == PathAlgebra.ADDITIVE) {
+            // Two links that both lead into a junction join their other ends only now.
+            new GeographicLinks(nodes, unvalued).reversedAtJunctions().addTo(this);
+            direct = kept.length == size() ? values : select(values, kept);
+            Symmetry.mirrorEach(direct, new BitSet());
+        }
+        long pairs = Symmetry.linkedPairs(direct);
+        Estimate estimate = new Estimate(
+                algebra == PathAlgebra.ADDITIVE ? pairs - stated : 0,
+                pairs,
+                "of the links have a delay that is estimated from their distance");
+        int[][] result = applyPaths(direct, pairs);
         String derived = algebra == PathAlgebra.ADDITIVE
                 ? "delays from the places of the nodes"
                 : "the narrower of uplink and downlink";
@@ -239,6 +269,7 @@ public final class Topology {
                 List.of(),
                 ReadChoices.NONE
                         .withUnitOrigin(valuesInFile ? scale.origin() : "")
+                        .withEstimate(estimate)
                         .withoutNodes(bare.stream().mapToObj(named::get).toList()));
         return new Measurements(IntStream.of(kept).mapToObj(named::get).toList(), result, summary);
     }
@@ -249,6 +280,11 @@ public final class Topology {
         }
         GeographicLinks geographic = new GeographicLinks(nodes, unvalued);
         geographic.addTo(this);
+        geographic
+                .unlocated()
+                .boxed()
+                .toList()
+                .forEach(row -> nodes.set(row, nodes.get(row).asJunction()));
         List<String> unlocated = geographic
                 .unlocated()
                 .filter(row -> !junctions.get(row))
@@ -304,17 +340,31 @@ public final class Topology {
                 .toArray(int[][]::new);
     }
 
-    private int[][] applyPaths(int[][] values) {
-        Boolean setting = options.selection().shortestPaths();
+    /** Returns whether the links count for both directions, and if so adds the missing ones. */
+    private boolean addReverses(int[][] values) {
         // Some files list each link once although it works in both directions. If no link has a reverse link, and the
         // links as listed do not let every node reach every other, add the reverse links. A directed ring is left
         // unchanged.
         if (options.mirror() == Mirror.AUTO && !Symmetry.isStronglyConnected(values) && Symmetry.mirror(values, 1)) {
             notes.add("each link is given in one direction, which counts for both");
-        } else if (options.mirror() == Mirror.ALWAYS && Symmetry.mirrorEach(values, new BitSet()) > 0) {
+            return true;
+        }
+        if (options.mirror() == Mirror.ALWAYS && Symmetry.mirrorEach(values, new BitSet()) > 0) {
             notes.add("a link without a reverse counts for both directions, as the setting 'mirror' specifies");
         }
-        long pairs = Symmetry.linkedPairs(values);
+        if (options.mirror() == Mirror.AUTO && !doubt.isEmpty() && Symmetry.mirrorEach(values, new BitSet()) > 0) {
+            throw DataException.in(
+                            file.path(),
+                            doubt
+                                    + "; set 'mirror: true' if each link carries traffic both ways, or else 'mirror: false'")
+                    .proposing("mirror", "true");
+        }
+        return options.mirror() == Mirror.ALWAYS;
+    }
+
+    private int[][] applyPaths(int[][] values, long pairs) {
+        Boolean setting = options.selection().shortestPaths();
+
         boolean complete = new MatrixStatistics(values).missing == 0;
         if (setting != null ? !setting : complete && !preferShortestPaths) {
             notes.add(

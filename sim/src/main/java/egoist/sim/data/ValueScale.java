@@ -8,6 +8,7 @@ import egoist.sim.input.ReadSummary;
 import egoist.sim.input.ValueRange;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -87,12 +88,12 @@ public record ValueScale(ReadOptions options, Unit unit, DelayKind kind, String 
         if (options.quantity() == Quantity.LATENCY
                 && origin.equals(DEFAULT)
                 && (median < MIN_MEDIAN || median > MAX_MEDIAN)) {
-            throw DataException.in(
+            throw DataException.choice(
                     file.path(),
                     "names no unit, and delays are taken for ms only if their median is from " + MIN_MEDIAN + " to "
-                            + MAX_MEDIAN + ", not " + ValueRange.number(median) + "; "
-                            + ErrorWording.chooseOne(
-                                    "unit", median < MIN_MEDIAN ? List.of("s", "ms") : List.of("us", "ns", "ms")));
+                            + MAX_MEDIAN + ", not " + ValueRange.number(median),
+                    "unit",
+                    median < MIN_MEDIAN ? List.of("s", "ms") : List.of("us", "ns", "ms"));
         }
     }
 
@@ -100,19 +101,28 @@ public record ValueScale(ReadOptions options, Unit unit, DelayKind kind, String 
     public static String smallerUnits(Quantity quantity) {
         return quantity == Quantity.LOAD
                 ? "is the unit right?"
-                : "if the unit is wrong, "
-                        + ErrorWording.chooseOne(
-                                "unit",
-                                quantity == Quantity.LATENCY ? List.of("us", "ns") : List.of("bps", "kbps", "Bps"));
+                : "if the unit is wrong, " + ErrorWording.chooseOne("unit", smallUnits(quantity));
+    }
+
+    /** Returns the setting that {@link #smallerUnits} proposes. */
+    public static Map<String, String> smallerUnit(Quantity quantity) {
+        return quantity == Quantity.LOAD
+                ? Map.of()
+                : Map.of("unit", smallUnits(quantity).get(0));
+    }
+
+    private static List<String> smallUnits(Quantity quantity) {
+        return quantity == Quantity.LATENCY ? List.of("us", "ns") : List.of("bps", "kbps", "Bps");
     }
 
     /** Refuses delays that may be round trips or one-way, unless the setting {@code kind} decides. */
     public static void requireKind(DataFile file, ReadOptions options, String why) {
         if (options.quantity() == Quantity.LATENCY && options.kind() == null && options.unit() != Unit.KILOMETRES) {
-            throw DataException.in(
+            throw DataException.choice(
                     file.path(),
-                    why + ", so it does not say whether its delays are round trips; "
-                            + ErrorWording.chooseOne("kind", List.of("rtt", "one-way")));
+                    why + ", so it does not say whether its delays are round trips",
+                    "kind",
+                    List.of("rtt", "one-way"));
         }
     }
 

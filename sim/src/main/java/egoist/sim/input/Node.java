@@ -18,9 +18,17 @@ import java.util.regex.Pattern;
  * @param latitude degrees, north positive; NaN if unknown
  * @param longitude degrees, east positive; NaN if unknown
  * @param id the id by which links refer to a node of a graph or of a list of places; empty if it has none
+ * @param otherNames the node's cell in each column or attribute of text, any of which other files may use as its name
+ * @param junction whether the file gives the node no delays only because it has no location, so that paths still pass
+ *     through it
  */
-public record Node(String name, double latitude, double longitude, String id) {
+public record Node(
+        String name, double latitude, double longitude, String id, List<String> otherNames, boolean junction) {
     private static final Pattern SPACES = Pattern.compile("\\s+");
+
+    public Node(String name, double latitude, double longitude, String id) {
+        this(name, latitude, longitude, id, List.of(), false);
+    }
 
     /** Creates a node without an id. */
     public Node(String name, double latitude, double longitude) {
@@ -69,8 +77,7 @@ public record Node(String name, double latitude, double longitude, String id) {
     public static List<Node> withoutPlaceholders(List<Node> nodes) {
         boolean madeUp = nodes.stream().anyMatch(node -> (node.latitude == 0) != (node.longitude == 0));
         return nodes.stream()
-                .map(node ->
-                        !madeUp && node.latitude == 0 ? new Node(node.name, Double.NaN, Double.NaN, node.id) : node)
+                .map(node -> !madeUp && node.latitude == 0 ? node.at(Double.NaN, Double.NaN) : node)
                 .toList();
     }
 
@@ -78,8 +85,29 @@ public record Node(String name, double latitude, double longitude, String id) {
         return " (" + id + ")";
     }
 
-    private Node withName(String other) {
-        return new Node(other, latitude, longitude, id);
+    public Node withName(String other) {
+        return new Node(other, latitude, longitude, id, otherNames, junction);
+    }
+
+    public Node withId(String other) {
+        return new Node(name, latitude, longitude, other, otherNames, junction);
+    }
+
+    public Node withOtherNames(List<String> cells) {
+        return new Node(name, latitude, longitude, id, cells, junction);
+    }
+
+    public Node at(double north, double east) {
+        return new Node(name, north, east, id, otherNames, junction);
+    }
+
+    public Node asJunction() {
+        return new Node(name, latitude, longitude, id, otherNames, true);
+    }
+
+    /** Returns one of {@link #otherNames}; empty if the node has fewer. */
+    public String otherName(int column) {
+        return column < otherNames.size() ? otherNames.get(column) : "";
     }
 
     /** Returns the name without the id that makes it unique. */

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param rowsLeftOut a count and a reason for each group of unused rows, such as {@code "2 lost probes"}
  * @param columnsLeftOut the headings of unused columns
  * @param nodesLeftOut the nodes that the file has but the matrix lacks, and that other files may name
+ * @param estimates the shares of the delays that were not in the file
  */
 public record ReadChoices(
         String format,
@@ -27,9 +28,11 @@ public record ReadChoices(
         String unitOrigin,
         List<String> rowsLeftOut,
         List<String> columnsLeftOut,
-        List<Node> nodesLeftOut) {
+        List<Node> nodesLeftOut,
+        List<Estimate> estimates) {
     /** No choices were made: the format of the file fixes the meaning of its columns. */
-    public static final ReadChoices NONE = new ReadChoices("", "", "", "", "", List.of(), List.of(), List.of());
+    public static final ReadChoices NONE =
+            new ReadChoices("", "", "", "", "", List.of(), List.of(), List.of(), List.of());
 
     private static final int MAX_COLUMNS_SHOWN = 12;
 
@@ -39,20 +42,44 @@ public record ReadChoices(
     }
 
     public ReadChoices withFormat(String id) {
-        return new ReadChoices(id, from, to, value, unitOrigin, rowsLeftOut, columnsLeftOut, nodesLeftOut);
+        return new ReadChoices(id, from, to, value, unitOrigin, rowsLeftOut, columnsLeftOut, nodesLeftOut, estimates);
     }
 
     public ReadChoices withColumns(String sender, String receiver, String measurement) {
         return new ReadChoices(
-                format, sender, receiver, measurement, unitOrigin, rowsLeftOut, columnsLeftOut, nodesLeftOut);
+                format,
+                sender,
+                receiver,
+                measurement,
+                unitOrigin,
+                rowsLeftOut,
+                columnsLeftOut,
+                nodesLeftOut,
+                estimates);
     }
 
     public ReadChoices withUnitOrigin(String origin) {
-        return new ReadChoices(format, from, to, value, origin, rowsLeftOut, columnsLeftOut, nodesLeftOut);
+        return new ReadChoices(format, from, to, value, origin, rowsLeftOut, columnsLeftOut, nodesLeftOut, estimates);
     }
 
     public ReadChoices withoutNodes(List<Node> nodes) {
-        return new ReadChoices(format, from, to, value, unitOrigin, rowsLeftOut, columnsLeftOut, nodes);
+        return new ReadChoices(format, from, to, value, unitOrigin, rowsLeftOut, columnsLeftOut, nodes, estimates);
+    }
+
+    /** Returns a copy with a further estimate, unless nothing was estimated. */
+    public ReadChoices withEstimate(Estimate more) {
+        return more.estimated() == 0
+                ? this
+                : new ReadChoices(
+                        format,
+                        from,
+                        to,
+                        value,
+                        unitOrigin,
+                        rowsLeftOut,
+                        columnsLeftOut,
+                        nodesLeftOut,
+                        Stream.concat(estimates.stream(), Stream.of(more)).toList());
     }
 
     /** Returns a copy with further unused rows and columns. */
@@ -65,7 +92,8 @@ public record ReadChoices(
                 unitOrigin,
                 Stream.concat(rowsLeftOut.stream(), rows.stream()).toList(),
                 Stream.concat(columnsLeftOut.stream(), columns.stream()).toList(),
-                nodesLeftOut);
+                nodesLeftOut,
+                estimates);
     }
 
     /** Returns the phrases that describe the reader's choices in the one-line summary of a file. */

@@ -15,6 +15,10 @@ public interface LinkedPairs {
      */
     record Link(int from, int to, int micros) {}
 
-    /** Returns a model in which both directions of each link have a delay, or this model if they already do. */
-    LatencyModel linking(List<Link> links);
+    /**
+     * Returns a model in which both directions of each link have a delay, or this model if they already do.
+     *
+     * @param linked the number of pairs that the whole overlay links
+     */
+    LatencyModel linking(List<Link> links, int linked);
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +22,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>If all names are found, the file is matched by name.
- *   <li>If none is, the file describes other machines, and the caller assigns them to random peers.
+ *   <li>If none is, the file describes other machines, and the caller assigns them to random peers. A new study on
+ *       the user's own network must ask for that; see {@link #noneFound}.
  *   <li>If only some are, the file is refused until the setting {@code assign} chooses.
  * </ul>
  *
- * <p>A name finds the node with that name, or with that id in a graph. A number is a row or a peer id only if the
+ * <p>A name finds the node that has it as its name, its id or in any other column. A number is a row or a peer id only if the
  * network has no names, or if the caller says so. A node that the network leaves out is found, but has no peers.
  */
 public final class NameMatch {
@@ -39,10 +41,7 @@ public final class NameMatch {
             AUTO,
             List.of(AUTO, BY_NAME, RANDOM),
             "by-name: skip the names that the network lacks; random: each seed gives the file's nodes to random peers;"
-                    + " auto: by name if all names are found, and at random if none is");
-
-    /** The beginning of each {@link #note}. */
-    public static final String NOTE = "names: ";
+                    + " auto: by name; if no name is found, at random unless the network is your own file with names");
 
     private static final int MAX_LISTED = 5;
 
@@ -90,15 +89,26 @@ public final class NameMatch {
     private final Rules rules;
     private final NumberMeaning meaning;
     private final List<String> unknown;
+    private final List<String> consequences;
 
     /** @param names the name of each entry of the file */
     public NameMatch(Path file, List<String> names, PeerResolver peers, Rules rules) {
+        this(file, names, peers, rules, List.of());
+    }
+
+    private NameMatch(Path file, List<String> names, PeerResolver peers, Rules rules, List<String> consequences) {
+        this.consequences = consequences;
         this.file = file;
         this.names = names;
         this.peers = peers;
         this.rules = rules;
         this.meaning = Objects.requireNonNullElse(rules.numbers, NumberMeaning.NODES);
         this.unknown = names.stream().filter(name -> !finds(name)).toList();
+    }
+
+    /** Returns a copy whose {@link #note} also says what follows from the nodes that are not used. */
+    public NameMatch noting(List<String> clauses) {
+        return new NameMatch(file, names, peers, rules, clauses);
     }
 
     public Path file() {
@@ -127,6 +137,11 @@ public final class NameMatch {
         return peers.isLeftOut(name, meaning);
     }
 
+    /** Returns whether a node is left out only because it has no place, so that it still joins its neighbours. */
+    public boolean isJunction(String name) {
+        return isLeftOut(name) && peers.isJunction(name);
+    }
+
     /** Returns whether the file is matched by name, unless it is refused. */
     public boolean mayBeByName() {
         return rules.assign.equals(AUTO) ? isAnyKnown() : rules.assign.equals(BY_NAME);
@@ -135,6 +150,24 @@ public final class NameMatch {
     /** Returns whether the file goes to random peers although no setting asks for that. */
     public boolean isRandomByDefault() {
         return rules.assign.equals(AUTO) && !isAnyKnown();
+    }
+
+    /** Returns the refusal of a file that would go to random peers unasked, although the network names its nodes. */
+    public Optional<String> noneFound() {
+        if (!isRandomByDefault() || !peers.hasNames()) {
+            return Optional.empty();
+        }
+        List<String> ofNetwork = peers.nodes().places().stream()
+                .map(Place::name)
+                .filter(name -> !name.isEmpty())
+                .toList();
+        return Optional.of(file.getFileName() + " names no node of the network: it has "
+                + (names.isEmpty() ? "no names" : listed(names)) + ", and the network has " + listed(ofNetwork)
+                + "; use the network's names"
+                + (rules.key == null
+                        ? ""
+                        : ", or set '" + rules.key + ": " + RANDOM
+                                + "' beside its 'file' to give its nodes to random peers"));
     }
 
     private boolean isAnyKnown() {
@@ -206,8 +239,7 @@ public final class NameMatch {
     /** Says what a user may not expect: that the file was assigned at random, or that some of its nodes are not used. */
     public Optional<String> note() {
         if (!mayBeByName()) {
-            return Optional.of(
-                            NOTE + "none is found in the network, so each seed gives the file's nodes to random peers")
+            return Optional.of("none is found in the network, so each seed gives the file's nodes to random peers")
                     .filter(note -> isRandomByDefault());
         }
         List<String> leftOut = names.stream().filter(this::isLeftOut).toList();
@@ -218,6 +250,9 @@ public final class NameMatch {
         if (!unknown.isEmpty()) {
             parts.add(unknown.size() + " skipped that the network lacks (" + listed(unknown) + ")");
         }
-        return parts.isEmpty() ? Optional.empty() : Optional.of(NOTE + String.join(", and ", parts));
+        return parts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(String.join(", and ", parts)
+                        + consequences.stream().map(clause -> "; " + clause).collect(Collectors.joining()));
     }
 }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  *
  * <p>If the simulated network is built from measurements between real hosts, each peer is placed on one of those hosts.
- * A name then refers to all peers on the host with that name, or with that id in a graph. A number normally refers to a
+ * A name then refers to all peers on the host with that name, id or {@linkplain OtherNames other name}. A number normally refers to a
  * host too: the host whose name or id is that number, or else the host at that position in the measurements. In some
  * cases a number is read as a peer id instead, for example if no such host exists; {@link #meaning} has the exact rule.
  * In a generated network, a number is a peer id. {@link NameMatch} decides whether a whole file is about these hosts.
@@ -48,6 +48,7 @@ public final class PeerResolver {
     private final Map<String, Supplier<BitSet>> groups = new LinkedHashMap<>();
     private @Nullable PeerResolver machines;
     private @Nullable Index index;
+    private @Nullable OtherNames otherNames;
 
     /** The lookup tables, which most scenarios never need. */
     private final class Index {
@@ -66,6 +67,9 @@ public final class PeerResolver {
 
         /** The names and ids of the nodes that no seed may use. */
         final Set<String> leftOut = new HashSet<>();
+
+        /** Those of them through which paths pass. */
+        final Set<String> junctions = new HashSet<>();
 
         final boolean numbered;
         final boolean sampled;
@@ -113,6 +117,9 @@ public final class PeerResolver {
             if (row >= nodes.places().size() || nodes.leftOut().contains(row)) {
                 leftOut.addAll(
                         List.of(key(node.name()), id.isEmpty() && node.name().isEmpty() ? "" + row : id));
+                if (node.junction()) {
+                    junctions.addAll(List.of(key(node.name()), id));
+                }
             }
         }
     }
@@ -209,6 +216,22 @@ public final class PeerResolver {
         return known;
     }
 
+    private synchronized OtherNames otherNames() {
+        OtherNames known = otherNames;
+        if (known == null) {
+            known = new OtherNames(nodes.declared());
+            otherNames = known;
+        }
+        return known;
+    }
+
+    /** Replaces a further name of a node by its usual one. */
+    private String usual(String name) {
+        return number(name) >= 0 || isName(name)
+                ? name
+                : otherNames().find(name).map(Node::name).orElse(name);
+    }
+
     /** Returns the number of peers. */
     public int count() {
         return count;
@@ -241,26 +264,31 @@ public final class PeerResolver {
         return nodes.measured() && !index().names.isEmpty();
     }
 
-    /** Returns whether a node has this name, or this number as its id. Rows and peer ids do not count. */
+    /** Returns whether this is any name of a node, or its id. Rows and peer ids do not count. */
     public boolean isNameOrId(String name) {
-        return isName(name) || index().rowsById.containsKey(number(name));
+        return isName(usual(name)) || index().rowsById.containsKey(number(name));
     }
 
-    /** Returns whether several nodes of a graph have this label, which therefore finds none of them. */
+    /** Returns whether several nodes have this label, which therefore finds none of them. */
     boolean isSharedLabel(String name) {
-        return index().sharedLabels.contains(key(name));
+        return index().sharedLabels.contains(key(name)) || otherNames().isShared(name);
     }
 
     /** Returns whether a name or number means a node that the network leaves out, such as one on an island. */
     boolean isLeftOut(String name, NumberMeaning numbers) {
-        return index().leftOut.contains(key(name)) && peers(name, numbers).length == 0;
+        return index().leftOut.contains(key(usual(name))) && peers(name, numbers).length == 0;
+    }
+
+    /** Returns whether a node that is left out is a {@linkplain Node#junction junction}. */
+    boolean isJunction(String name) {
+        return index().junctions.contains(key(usual(name)));
     }
 
     /** Returns whether a name or number means a node or a peer that exists, even if no peer is placed on that node. */
     public boolean exists(String name, NumberMeaning numbers) {
         int number = number(name);
         boolean id = numbers == NumberMeaning.PEERS && number >= 0;
-        return id ? number < count : (isName(name) || rowOf(number) >= 0);
+        return id ? number < count : (isName(usual(name)) || rowOf(number) >= 0);
     }
 
     /** Returns the row that a number which is no name stands for, or -1. */
@@ -281,7 +309,8 @@ public final class PeerResolver {
      * Returns the ids of the peers that a name or number means, ascending. Among nodes whose names differ only in
      * spelling, such as {@code a} and {@code A}, the one that is spelt exactly so is meant.
      */
-    public int[] peers(String name, NumberMeaning numbers) {
+    public int[] peers(String given, NumberMeaning numbers) {
+        String name = usual(given);
         int[] alike = alike(name, numbers);
         return (numbers == NumberMeaning.PEERS && number(name) >= 0)
                         || !index().spellings.contains(name)

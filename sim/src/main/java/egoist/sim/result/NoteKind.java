@@ -21,6 +21,8 @@ public enum NoteKind {
     NO_COMMON_NODE,
     /** The nodes of a data file were given to random peers, or some are not used. */
     MATCHED_NAMES,
+    /** Some delays were not measured. The number in the statement is their share in per cent. */
+    ESTIMATED_DELAYS,
     /** A bare number stands for a share, but may have meant per cent. */
     BARE_SHARE,
     /** A fault may hit other peers than were meant. */

@@ -98,7 +98,7 @@ public final class EarlierReadings {
                 .collect(Collectors.joining(","));
     }
 
-    private static boolean declares(Registry.Entry<?> model, String key) {
+    static boolean declares(Registry.Entry<?> model, String key) {
         return model.parameters().stream()
                 .anyMatch(parameter -> parameter.name().equals(key));
     }

@@ -4,6 +4,8 @@ import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.RefusalException;
 import egoist.protocol.parameter.Registry;
 import egoist.sim.data.NeededSettings;
+import egoist.sim.input.DataException;
+import egoist.sim.input.DataException.Proposal;
 import egoist.sim.network.NameMatch;
 import egoist.sim.scenario.ScenarioRegistries;
 import java.util.HashMap;
@@ -16,6 +18,7 @@ import java.util.Map;
  */
 public final class LenientReadings {
     private static final int MAX_PROPOSALS = 8;
+    private static final String WHERE = "where";
 
     private LenientReadings() {}
 
@@ -45,12 +48,20 @@ public final class LenientReadings {
     private static <T> T create(Registry.Entry<T> model, Parameters given, String assign) {
         Map<String, String> more = new HashMap<>(Map.of("assign", assign, "counts-assign", NameMatch.BY_NAME));
         for (int proposals = 0; ; proposals++) {
+            Parameters all = given.withDefaults(more);
             try {
-                return model.factory().apply(given.withDefaults(more));
+                // A proposal for 'where' includes the scenario's own conditions, and so replaces them.
+                return model.factory()
+                        .apply(
+                                more.containsKey(WHERE) && EarlierReadings.declares(model, WHERE)
+                                        ? all.with(WHERE, more.get(WHERE))
+                                        : all);
             } catch (RefusalException e) {
-                if (proposals == MAX_PROPOSALS || !NeededSettings.addProposal(String.valueOf(e.getMessage()), more)) {
+                Proposal proposal = DataException.proposal(e);
+                if (proposals == MAX_PROPOSALS || proposal.lastResort() || !NeededSettings.isNew(proposal, more)) {
                     throw e;
                 }
+                more.putAll(proposal.settings());
             }
         }
     }

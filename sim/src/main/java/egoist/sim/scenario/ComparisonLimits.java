@@ -49,6 +49,12 @@ final class ComparisonLimits {
                         "in " + data.file().getFileName() + ", " + PairValues.NO_COMMON_NODE));
     }
 
+    private static Stream<Note> estimatedDelays(Scenario scenario) {
+        return scenario.network().latency().data().stream()
+                .flatMap(data -> data.understood().choices().estimates().stream())
+                .map(share -> NoteKind.ESTIMATED_DELAYS.note("", share.percent(), " % " + share.what()));
+    }
+
     static List<Note> of(Sweep sweep) {
         Set<Note> limits = new LinkedHashSet<>();
         Map<Note, List<String>> pointsByNote = new LinkedHashMap<>();
@@ -60,7 +66,8 @@ final class ComparisonLimits {
                             unseenFaults(scenario).stream(),
                             lateJoins(scenario).stream(),
                             unmatchedNames(scenario),
-                            MatchNotes.of(scenario),
+                            MatchedFiles.caveats(scenario),
+                            estimatedDelays(scenario),
                             FaultNotes.of(scenario),
                             faultsInWarmup(scenario).stream(),
                             slowNetwork(scenario).stream())

@@ -269,6 +269,11 @@ public final class ScenarioReader {
         }
         Scenario scenario = scenario(
                 section.value(), stem(file), source.text(), axes.isEmpty() ? Modes.axes(section.value()) : axes);
+        // The other checks would report what follows from a random assignment, such as too few nodes for the peers.
+        List<Problem> unmatched = stored ? List.of() : MatchedFiles.problems(scenario, section.value());
+        if (!unmatched.isEmpty()) {
+            return Checked.failed(unmatched);
+        }
         List<Problem> problems = ListChecks.problems(scenario, section.value());
         problems.addAll(new DataCoverageChecks(scenario, point).problems(section.value()));
         problems.addAll(ApplicationChecks.problems(scenario, section.value()));
@@ -296,7 +301,7 @@ public final class ScenarioReader {
         problems.addAll(stored || !problems.isEmpty() ? List.of() : IdleTraces.problems(scenario, section.value()));
         problems.addAll(
                 stored || !problems.isEmpty() ? List.of() : TodaysLinks.directionProblems(scenario, section.value()));
-        scenario = problems.isEmpty() ? MatchNotes.addedTo(scenario) : scenario;
+        scenario = problems.isEmpty() ? MatchedFiles.noted(scenario) : scenario;
         problems.addAll(problems.isEmpty() ? ChangePolicies.problems(scenario, section.value()) : List.of());
         checkAssertedPolicies(scenario, section.value(), problems);
         return problems.isEmpty() ? Checked.of(scenario) : Checked.failed(problems);

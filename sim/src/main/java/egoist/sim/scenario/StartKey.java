@@ -186,9 +186,7 @@ final class StartKey {
         LinkedDelays delays = new LinkedDelays(scenario.network().latency(), network.peers, network.seeds);
         for (int peer = 0; peer < network.peers; peer++) {
             for (int other : Objects.requireNonNull(FixedLinks.of(links, peer)).toArray()) {
-                if (!delays.isMeasured(peer, other) || (bothWays && !delays.isMeasured(other, peer))) {
-                    delays.add(peer, other, -1);
-                }
+                delays.addUsed(peer, other, bothWays);
             }
         }
         return ChangePolicies.improving(

@@ -347,11 +347,11 @@ class BestChangesRunsTest {
     @ValueSource(strings = {"", ", 'lat': 0, 'lon': 0"})
     void noLinkIsAdvisedOnlyBecauseARelayHasNoPlace(String place) throws IOException {
         String said =
-                runOnMap(place, "--set=network.latency.format=places").expect(2).err();
-        assertTrue(said.replaceAll("\\s+", " ").contains("places of b, without which no path joins 'a' and 'c'"), said);
-        runOnMap(place, "--set=network.latency.format=places", "--set=start.assign=by-name")
-                .expect(0);
+                runOnMap(place, "--set=network.latency.format=places").expect(0).out();
+        assertTrue(said.replaceAll("\\s+", " ").contains("links replace a path through nodes without a place"), said);
         assertEquals("3", rows("runs.csv", "start").get(0).getField("n"));
+        NamedCsvRecord first = rows("changes.csv", "best-changes").get(1);
+        assertTrue((first.getField("peer_name") + first.getField("neighbour_name")).matches("ad|da"));
     }
 
     /** Connecting a router comes before shortening paths, so the first advice would be a link to a dead one. */
@@ -442,7 +442,7 @@ class BestChangesRunsTest {
     void noLinkIsAdvisedBetweenRandomPlacesUnlessAsked() throws IOException {
         String links = "a.net,b.net b.net,c.net c.net,d.net";
         String said = runOnTables("name", "a b c d", links).expect(2).err();
-        assertTrue(said.contains("none of the names in links.csv"), said);
+        assertTrue(said.contains("links.csv names no node"), said);
         runOnTables("name", "a b c d", links, "--set=start.assign=random").expect(0);
     }
 

@@ -201,8 +201,8 @@ class NamedNetworkTest {
                 IntStream.range(0, NamedNetwork.MAIN)
                         .mapToObj(node -> node + "," + (node + 1) % NamedNetwork.MAIN + "\n")
                         .collect(Collectors.joining("", "from,to\n", "")));
-        Scenario scenario = scenario(latency(Format.GML) + "policies: k-closest\nstart: ring.csv\n");
-        assertTrue(scenario.data().get(1).line().contains("gives the file's nodes to random peers"));
+        String said = refusal(latency(Format.GML) + "policies: k-closest\nstart: ring.csv\n");
+        assertTrue(said.contains("ring.csv names no node of the network: it has 0, 1, 2"), said);
     }
 
     @ParameterizedTest

@@ -33,6 +33,7 @@ final class SessionFormat {
     };
 
     private static final String IF_OUTAGES = "; if the rows are outages, set 'periods: outages'";
+    private static final Map<String, String> OUTAGES = Map.of("periods", "outages");
 
     private static final double MIN_ONLINE_SHARE = 0.25;
     private static final Comparator<Session> BY_TIME =
@@ -118,10 +119,12 @@ final class SessionFormat {
         double share = online / read.size() / (latest - earliest);
         if (share <= MIN_ONLINE_SHARE) {
             throw DataException.in(
-                    file,
-                    "as sessions, its rows leave " + Math.round(100 - 100 * share) + " % of the nodes offline on"
-                            + " average; set 'periods: outages' if a node is offline during its rows, or 'periods:"
-                            + " sessions' if it is online");
+                            file,
+                            "as sessions, its rows leave " + Math.round(100 - 100 * share)
+                                    + " % of the nodes offline on"
+                                    + " average; set 'periods: outages' if a node is offline during its rows, or 'periods:"
+                                    + " sessions' if it is online")
+                    .proposing(OUTAGES);
         }
     }
 
@@ -188,7 +191,7 @@ final class SessionFormat {
         boolean open = down.isMissing(row);
         long to = open ? Long.MAX_VALUE : down.of(row);
         if (to < from) {
-            throw row.wrong("a session ends before it begins" + IF_OUTAGES);
+            throw row.wrong("a session ends before it begins" + IF_OUTAGES).proposing(OUTAGES);
         }
         nodes.computeIfAbsent(row.text(name), ignored -> new ArrayList<>()).add(new Session(from, to, row.line()));
         HeapLimit.require(file, TraceFile.BYTES_PER_SESSION * ++count + TraceFile.BYTES_PER_NODE * nodes.size());
@@ -204,7 +207,8 @@ final class SessionFormat {
         for (Session session : sessions) {
             if (session.up < before) {
                 throw new DataException(file + ":" + session.line
-                        + ": a session begins before the node's previous session has ended" + IF_OUTAGES);
+                                + ": a session begins before the node's previous session has ended" + IF_OUTAGES)
+                        .proposing(OUTAGES);
             }
             before = Math.min(session.down, latest);
             if (before > session.up) {

@@ -109,12 +109,14 @@ final class TimeColumn {
         String written = table.onlyUnit(cell -> ofUnit(cell).hasUnit);
         if (written != null && !time.hasUnit && ofUnit(written).micros != time.micros) {
             throw DataException.in(
-                    file,
-                    "has a column of units that says '" + ErrorWording.excerpt(written) + "'; "
-                            + TraceSettings.unit(ofUnit(written).micros)
-                                    .map(unit -> "set 'unit: " + unit + "'")
-                                    .orElse("convert the times to seconds")
-                            + " if that is the unit of the times, and otherwise set 'unit: s'");
+                            file,
+                            "has a column of units that says '" + ErrorWording.excerpt(written) + "'; "
+                                    + TraceSettings.unit(ofUnit(written).micros)
+                                            .map(unit -> "set 'unit: " + unit + "'")
+                                            .orElse("convert the times to seconds")
+                                    + " if that is the unit of the times, and otherwise set 'unit: s'")
+                    .proposing(
+                            "unit", TraceSettings.unit(ofUnit(written).micros).orElse("s"));
         }
         return time;
     }
@@ -134,12 +136,14 @@ final class TimeColumn {
         }
         List<TimeColumn> plain = read.stream().filter(time -> !time.hasUnit).toList();
         if (plain.stream().anyMatch(time -> time.onlyDigitsOfDates)) {
-            throw DataException.in(
-                    file, "has times that look like dates; write a date as 2026-03-01, or set 'unit: s'");
+            throw DataException.in(file, "has times that look like dates; write a date as 2026-03-01, or set 'unit: s'")
+                    .proposing("unit", "s");
         }
         if (!plain.isEmpty() && plain.stream().allMatch(time -> time.onlySerials)) {
             throw DataException.in(
-                    file, "has times that may be a spreadsheet's dates; set 'unit: d' if they are, or else 'unit: s'");
+                            file,
+                            "has times that may be a spreadsheet's dates; set 'unit: d' if they are, or else 'unit: s'")
+                    .proposing("unit", "d");
         }
     }
 
@@ -188,21 +192,24 @@ final class TimeColumn {
                     .orElse(Double.NaN);
         }
         if (Double.isNaN(unit) || (usedMicros > 0 && unit != usedMicros)) {
-            throw row.wrong(whyUnclear(row.text(column), unit));
+            throw unclearUnit(row, row.text(column), unit);
         }
         usedMicros = unit;
         return micros(row, column, number, unit);
     }
 
     /** @param unit the unit that the size of the number shows, or NaN */
-    private String whyUnclear(String time, double unit) {
+    private DataException unclearUnit(Table.Row row, String time, double unit) {
         if (onlyDigitsOfDates) {
-            return "has times that look like dates; write a date as 2026-03-01T12:00";
+            return row.wrong("has times that look like dates; write a date as 2026-03-01T12:00");
         }
         boolean bothShowUnits = !Double.isNaN(unit) && unit != micros && usedMicros != micros;
         return bothShowUnits
-                ? "the Unix time '" + time + "' has another unit than those above it; convert all times to one unit"
-                : "the unit of the time '" + time + "' is unclear; set 'unit: ms' or 'unit: us' or 'unit: ns'";
+                ? row.wrong("the Unix time '" + time
+                        + "' has another unit than those above it; convert all times to one unit")
+                : row.wrong("the unit of the time '" + time
+                                + "' is unclear; set 'unit: ms' or 'unit: us' or 'unit: ns'")
+                        .proposing("unit", "ms");
     }
 
     private long text(Table.Row row, String text) {

@@ -128,9 +128,11 @@ final class TraceColumns {
         }
         if ((up < 0 || down < 0) && settings.periods() == null) {
             throw DataException.in(
-                    file,
-                    "does not say what happens between '" + title(start) + "' and '" + title(end) + "'; set 'periods:"
-                            + " sessions' if the node is online then, or 'periods: outages' if it is offline");
+                            file,
+                            "does not say what happens between '" + title(start) + "' and '" + title(end)
+                                    + "'; set 'periods:"
+                                    + " sessions' if the node is online then, or 'periods: outages' if it is offline")
+                    .proposing("periods", "sessions");
         }
         int usual = table.column("name", selection.value(), SessionFormat.NODE);
         int name = usual >= 0 ? usual : node();
@@ -238,11 +240,11 @@ final class TraceColumns {
                     + " select other columns with 'name', 'up' and 'down', or with 'name', 'time' and 'state'");
         }
         if (columns.size() > 1) {
-            throw DataException.in(
+            throw DataException.choice(
                     file,
-                    "has several columns that '" + key + "' could mean; "
-                            + ErrorWording.chooseOne(
-                                    key, columns.stream().map(this::title).toList()));
+                    "has several columns that '" + key + "' could mean",
+                    key,
+                    columns.stream().map(this::title).toList());
         }
         return columns.get(0);
     }

@@ -87,7 +87,9 @@ final class TraceRows {
             }
         });
         if (unknownWord != null) {
-            throw unknownWord.wrong(StateWords.refusal(List.copyOf(unknownWords), stateTitle));
+            throw unknownWord
+                    .wrong(StateWords.refusal(List.copyOf(unknownWords), stateTitle))
+                    .proposing("online", String.join(", ", unknownWords));
         }
         if (nodes.isEmpty()) {
             throw DataException.in(file, "has no row that says when a node was online or offline");

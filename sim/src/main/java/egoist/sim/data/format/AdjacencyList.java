@@ -152,7 +152,8 @@ final class AdjacencyList {
         Map<List<String>, List<Ends>> links =
                 LinkFile.oneOverlay(Records.isJson(file) ? list.readJson() : list.readText());
         ReadSummary summary = LinkFile.summary(links).withChoices(ReadChoices.NONE.withFormat(FORMAT));
-        return new LinkFile(file.path(), links, List.of(), List.of(), NumberMeaning.AUTO, List.of(), false, summary);
+        return new LinkFile(
+                file.path(), links, List.of(), List.of(), NumberMeaning.AUTO, List.of(), false, "", summary);
     }
 
     private List<Ends> readJson() {

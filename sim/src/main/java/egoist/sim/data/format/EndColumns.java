@@ -42,9 +42,8 @@ record EndColumns(List<Column> from, List<Column> to) {
     }
 
     /** Returns the settings that select these columns. */
-    String settings() {
-        return "'from: " + String.join("+", Column.labels(from)) + "' and 'to: " + String.join("+", Column.labels(to))
-                + "'";
+    Map<String, String> settings() {
+        return Map.of("from", String.join("+", Column.labels(from)), "to", String.join("+", Column.labels(to)));
     }
 
     /**
@@ -305,9 +304,10 @@ record EndColumns(List<Column> from, List<Column> to) {
         if (found.size() != 1) {
             List<String> labels = Column.labels(possible.size() < 2 ? columns : possible);
             throw DataException.in(
-                    file.path(),
-                    "it is unclear which columns name the sender and the receiver; "
-                            + ErrorWording.chooseOne("from", labels) + ", and 'to' likewise");
+                            file.path(),
+                            "it is unclear which columns name the sender and the receiver; "
+                                    + ErrorWording.chooseOne("from", labels) + ", and 'to' likewise")
+                    .proposing("from", labels.get(0));
         }
         return found.get(0);
     }
@@ -333,12 +333,14 @@ record EndColumns(List<Column> from, List<Column> to) {
 
     private static DataException ambiguous(DataFile file, String key, List<Column> candidates) {
         String end = key.equals("from") ? "sender" : "receiver";
+        if (candidates.isEmpty()) {
+            return DataException.in(file.path(), "no column is left for the " + end);
+        }
         return DataException.in(
-                file.path(),
-                candidates.isEmpty()
-                        ? "no column is left for the " + end
-                        : "it is unclear which column names the " + end + "; "
+                        file.path(),
+                        "it is unclear which column names the " + end + "; "
                                 + ErrorWording.chooseOne(key, Column.labels(candidates))
-                                + "; join several columns with +");
+                                + "; join several columns with +")
+                .proposing(key, candidates.get(0).label());
     }
 }

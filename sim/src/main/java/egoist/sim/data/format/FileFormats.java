@@ -54,6 +54,10 @@ public final class FileFormats {
     private static final Pattern WRAPPED_JSON = Pattern.compile("\\s*+(//|```)[^\\n]*+\\s*+[\\[{]");
     private static final Pattern MARKUP = Pattern.compile("(?i)\\s*+<(\\?xml|!doctype|html)");
 
+    /** Matches the beginning of a graph of Graphviz, after any comments. */
+    private static final Pattern DOT = Pattern.compile(
+            "(?is)(\\s++|(//|#)[^\\n]*+|/\\*.*?\\*/)*+(strict\\s++)?(di)?graph(\\s++(\"[^\"]*+\"|\\w++))?\\s*+\\{(?!'|}\\s*+\\S)");
+
     private FileFormats() {}
 
     public static List<FileFormat> all() {
@@ -76,6 +80,7 @@ public final class FileFormats {
     }
 
     private static FileFormat of(DataFile file, Selection selection) {
+        rejectDot(file);
         String name = selection.format();
         if (name != null) {
             return named(name);
@@ -92,6 +97,15 @@ public final class FileFormats {
             rejectMarkup(file, "a list of pairs such as from,to,rtt_ms");
         }
         return format.equals(MATRIX) && selection.namesColumns() ? PAIRS : format;
+    }
+
+    /** Rejects DOT, which would otherwise be reported as malformed GML, or be taken for a list of names. */
+    static void rejectDot(DataFile file) {
+        if (!file.isFolder() && DOT.matcher(file.beginning()).lookingAt()) {
+            throw DataException.in(
+                    file.path(),
+                    "is a graph in Graphviz's DOT, which is not read; convert it with gv2gml, or write GraphML");
+        }
     }
 
     /**
@@ -133,7 +147,7 @@ public final class FileFormats {
 
     private static List<Measurements> read(DataFile given, ReadOptions settings, boolean series) {
         String sheet = settings.selection().sheet();
-        DataFile file = sheet == null ? given : given.withSheet(sheet);
+        DataFile file = sheet == null || JsonGraph.find(given, sheet).isPresent() ? given : given.withSheet(sheet);
         ReadOptions options = PlainFormat.settings(file, settings);
         Selection selection = options.selection();
         FileFormat format = of(file, selection);

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  */
 final class GmlParser {
     private static final Pattern GRAPH = Pattern.compile("(?m)(^[ \\t]*+|\"[ \\t]++)graph\\s*+\\[");
+    private static final Pattern YED = Pattern.compile("\\s*+Creator\\s++\"yFiles\"");
     private static final int MAX_DEPTH = 30;
     private static final int MAX_TOKEN_LENGTH = 1 << 16;
     private static final int MAX_ATTRIBUTES = 500;
@@ -48,6 +49,7 @@ final class GmlParser {
     private final DataFile file;
     private final Reader reader;
     private final GraphTables tables;
+    private final boolean isOfYed;
     private final char[] buffer = new char[1 << 16];
     private final StringBuilder text = new StringBuilder();
     private int position;
@@ -59,6 +61,7 @@ final class GmlParser {
         this.file = file;
         this.reader = reader;
         this.tables = tables;
+        this.isOfYed = YED.matcher(file.beginning()).lookingAt();
     }
 
     static boolean isGml(DataFile file) {
@@ -116,10 +119,15 @@ final class GmlParser {
         Map<String, String> members = list(depth + 1, graph);
         if (graph) {
             graphs++;
-            tables.directedByDefault = members.getOrDefault("directed", "0").matches("1|[tT]rue");
+            boolean directed = members.getOrDefault("directed", "0").matches("1|[tT]rue");
+            tables.directedByDefault = (directed && !tables.doubt.isEmpty()) ? null : Boolean.valueOf(directed);
         } else if (inGraph && key.equals("node")) {
             tables.node(required(members, "a node", "id"), members);
         } else if (inGraph && key.equals("edge")) {
+            if (isOfYed
+                    && (!members.containsKey("graphics.targetArrow") || members.containsKey("graphics.sourceArrow"))) {
+                tables.doubt = GraphTables.NO_ARROWS;
+            }
             tables.link(required(members, "an edge", "source"), required(members, "an edge", "target"), members, null);
         } else {
             return members;

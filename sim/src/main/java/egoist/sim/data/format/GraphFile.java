@@ -1,5 +1,6 @@
 package egoist.sim.data.format;
 
+import egoist.config.ErrorWording;
 import egoist.sim.data.Amount;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.EndRole;
@@ -13,10 +14,14 @@ import egoist.sim.input.NumberMeaning;
 import egoist.sim.input.ReadSummary;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
@@ -34,9 +39,15 @@ final class GraphFile {
     /** The attribute that marks the graphs which {@code egoist sim plot} exports. */
     private static final String EXPORTED = "donated";
 
-    private static final String[] LABEL = {
-        "label", "name", "hostname", "alias", "properties.label", "properties.name", "properties.hostname"
-    };
+    /** The attributes with a node's label. NetJSON, Cytoscape, graphology and JSON Graph Format nest them. */
+    private static final String[] LABEL = Stream.of("", "properties.", "data.", "attributes.", "metadata.")
+            .flatMap(prefix -> Stream.of("label", "name", "hostname", "alias").map(prefix::concat))
+            .toArray(String[]::new);
+
+    /** The usual attributes of a link's ends. Cytoscape nests them, and D3 replaces them by the nodes. */
+    private static final List<String> ENDS = List.of("%s", "data.%s", "%s.id");
+
+    private static final int MAX_EXCLUDED_IDS = 20;
 
     final GraphFormat format;
     final Records links;
@@ -45,10 +56,17 @@ final class GraphFile {
     /** The nodes in the order of the file, each with a unique name. */
     final List<Node> nodes;
 
+    private final Selection selection;
     private final GraphTables tables;
     private final DataFile nodeTable;
     private final List<String> nodeTitles;
     private final List<Table.Row> nodeRows = new ArrayList<>();
+
+    /** The id of the node that each end stands for, if the links do not give the ids themselves. */
+    private final Map<String, String> idsOfEnds;
+
+    /** Whether a link without a direction has been passed on. */
+    private boolean lacksDirection;
 
     /** @throws DataException if the file is malformed, or it is unclear which attributes are the ends of a link */
     GraphFile(GraphFormat format, DataFile file, Selection selection) {
@@ -59,15 +77,21 @@ final class GraphFile {
             throw DataException.in(file.path(), "has no links");
         }
         this.links = Records.ofBuilt(tables.links.build(), format.id(), selection);
-        boolean usual = links.titles().containsAll(List.of(GraphTables.SOURCE, GraphTables.TARGET));
+        this.selection = selection;
+        Optional<List<String>> usual = ENDS.stream()
+                .map(form -> List.of(form.formatted(GraphTables.SOURCE), form.formatted(GraphTables.TARGET)))
+                .filter(links.titles()::containsAll)
+                .findFirst();
         this.ends = EndColumns.choose(
                 file,
                 links.columns(),
-                usual ? selection.withDefaultEnds(GraphTables.SOURCE, GraphTables.TARGET) : selection);
+                usual.map(titles -> selection.withDefaultEnds(titles.get(0), titles.get(1)))
+                        .orElse(selection));
         // NetworkX, D3 and NetJSON leave out that a graph is undirected. The ends node1 and node2 have no order.
         if (format.id().equals("json")
                 && tables.directedByDefault == null
-                && (usual || !EndRole.namesBothEnds(Column.labels(ends.all()), 1))) {
+                && tables.doubt.isEmpty()
+                && (usual.isPresent() || !EndRole.namesBothEnds(Column.labels(ends.all()), 1))) {
             tables.directedByDefault = false;
         }
         this.nodeTable = tables.nodes.build();
@@ -77,7 +101,9 @@ final class GraphFile {
             HeapLimit.require(file.path(), (LinkFile.BYTES_PER_LINK + 60L * row.size()) * nodeRows.size());
             nodeRows.add(row);
         });
-        this.nodes = Node.uniquelyNamed(file.path(), Node.withoutPlaceholders(readNodes(idColumn(table))));
+        this.nodes = Node.uniquelyNamed(
+                file.path(), Node.withoutPlaceholders(readNodes(idColumn(table), table.textColumns())));
+        this.idsOfEnds = idsOfEnds(table);
     }
 
     /** Returns the column of the ids by which links refer to nodes, or -1 if they refer to their positions. */
@@ -85,6 +111,11 @@ final class GraphFile {
         if (nodeTitles.contains(GraphTables.ID) || ends.from().size() > 1) {
             return nodeTitles.indexOf(GraphTables.ID);
         }
+        return referredColumn(table);
+    }
+
+    /** Returns the attribute of the nodes in which most senders occur, or -1. */
+    private int referredColumn(Records table) {
         Set<String> linked = links.cells(ends.from().get(0).index);
         ToLongFunction<Column> found = column -> nodeRows.stream()
                 .map(row -> row.text(column.index))
@@ -100,7 +131,32 @@ final class GraphFile {
                 .orElse(-1);
     }
 
-    private List<Node> readNodes(int id) {
+    /** Resolves links that give another attribute of the nodes than their id, or positions in their list. */
+    private Map<String, String> idsOfEnds(Records table) {
+        if (ends.all().size() > 2
+                || ends.all().stream().flatMap(end -> end.cells.stream()).anyMatch(ids()::contains)) {
+            return Map.of();
+        }
+        int column = referredColumn(table);
+        // Some tools count from 1, which only a link of the node 0 rules out.
+        if (column < 0
+                && ends.all().stream().noneMatch(end -> links.cells(end.index).contains("0"))) {
+            return Map.of();
+        }
+        Map<String, String> ids = new HashMap<>();
+        for (int node = 0; node < nodes.size(); node++) {
+            String end =
+                    column < 0 ? Integer.toString(node) : nodeRows.get(node).text(column);
+            ids.merge(end, nodes.get(node).id(), (one, other) -> end);
+        }
+        return ids;
+    }
+
+    Set<String> ids() {
+        return nodes.stream().map(Node::id).collect(Collectors.toSet());
+    }
+
+    private List<Node> readNodes(int id, List<Integer> texts) {
         IntFunction<String> labels = attribute(LABEL);
         IntFunction<String> latitudes = nestedAttribute("latitude", "lat");
         IntFunction<String> longitudes = nestedAttribute("longitude", "lon", "lng", "long");
@@ -108,10 +164,12 @@ final class GraphFile {
                 .mapToObj(node -> {
                     String key = id < 0 ? "" : nodeRows.get(node).text(id);
                     return new Node(
-                            labels.apply(node),
-                            degrees(latitudes.apply(node), 90),
-                            degrees(longitudes.apply(node), 180),
-                            key.isEmpty() ? Integer.toString(node) : key);
+                                    labels.apply(node),
+                                    degrees(latitudes.apply(node), 90),
+                                    degrees(longitudes.apply(node), 180),
+                                    key.isEmpty() ? Integer.toString(node) : key)
+                            .withOtherNames(
+                                    texts.stream().map(nodeRows.get(node)::text).toList());
                 })
                 .toList();
     }
@@ -167,14 +225,58 @@ final class GraphFile {
                 throw row.wrong(
                         "a link has no '" + PairListReader.displayName(from.isEmpty() ? ends.from() : ends.to()) + "'");
             }
-            consumer.accept(from, to, tables.isDirected(row), row);
+            Boolean directed = tables.isDirected(row);
+            lacksDirection |= directed == null;
+            consumer.accept(idsOfEnds.getOrDefault(from, from), idsOfEnds.getOrDefault(to, to), directed, row);
         });
+    }
+
+    /** Says why the direction of the links that were passed on is unclear; empty if it is not. */
+    String doubt() {
+        return lacksDirection ? tables.doubt : "";
+    }
+
+    /** Returns the error for links to nodes that are not listed. A map of one community often keeps those to others. */
+    DataException unlisted(List<String> ids) {
+        Path file = links.file().path();
+        String problem = "its links lead to " + ErrorWording.count(ids.size(), "id") + " that no node has: "
+                + ErrorWording.list(ids, 3)
+                + (ids.stream().allMatch(UnusedColumns::isNodeNumber)
+                        ? "; if the links give positions in the list of nodes, write the ids instead; otherwise"
+                        : ";")
+                + " add those nodes";
+        if (ids.size() > MAX_EXCLUDED_IDS || ends.all().size() > 2) {
+            return DataException.in(file, problem + ", or remove their links");
+        }
+        String where = Stream.concat(
+                        Stream.of(selection.whereText()).filter(given -> !given.isEmpty()),
+                        ends.all().stream().map(end -> end.label() + "!=" + String.join("|", ids)))
+                .collect(Collectors.joining(","));
+        return DataException.in(file, problem + ", or set 'where: " + where + "' to leave out their links")
+                .proposing("where", where);
+    }
+
+    /** Refuses numbers that are not all ids of the listed nodes, but may count them from 0 or from 1. */
+    private void requireClearEnds(Set<String> linked) {
+        Set<String> ids = ids();
+        List<String> unlisted =
+                linked.stream().filter(end -> !ids.contains(end)).toList();
+        int most = nodes.size() - (linked.contains("0") ? 1 : 0);
+        if (!unlisted.isEmpty()
+                && !nodes.isEmpty()
+                && unlisted.stream().allMatch(UnusedColumns::isNodeNumber)
+                && (!idsOfEnds.isEmpty()
+                        || linked.stream().allMatch(end -> Amount.of(end).number() <= most))) {
+            throw unlisted(unlisted);
+        }
     }
 
     /** Returns the attributes of the links that may divide them into kinds. */
     List<Column> otherColumns() {
         return links.columns().stream()
-                .filter(column -> !ends.all().contains(column) && !column.title.equals(EXPORTED))
+                .filter(column -> !ends.all().contains(column)
+                        && !List.of(EXPORTED, GraphTables.DIRECTED, GraphTables.UNDIRECTED)
+                                .contains(column.title))
                 .toList();
     }
 
@@ -199,7 +301,7 @@ final class GraphFile {
         Path file = links.file().path();
         String place = file.toString();
         List<Ends> all = new ArrayList<>();
-        boolean[] stated = {true};
+        Set<String> linked = new LinkedHashSet<>();
         forEachLink((source, target, directed, row) -> {
             HeapLimit.require(file, LinkFile.BYTES_PER_LINK * all.size());
             String from = names.getOrDefault(source, source);
@@ -208,8 +310,9 @@ final class GraphFile {
             if (reverses && Boolean.FALSE.equals(directed)) {
                 all.add(new Ends(place, to, from, false));
             }
-            stated[0] &= directed != null;
+            Collections.addAll(linked, source, target);
         });
+        requireClearEnds(linked);
         Map<List<String>, List<Ends>> overlay = LinkFile.oneOverlay(all);
         return new LinkFile(
                 file,
@@ -218,7 +321,8 @@ final class GraphFile {
                 List.of(),
                 !exported ? NumberMeaning.AUTO : ofPeers ? NumberMeaning.PEERS : NumberMeaning.NODES,
                 exported || format.equals(GraphFormat.EDGE_LIST) ? List.of() : nodes,
-                stated[0],
+                !lacksDirection,
+                doubt(),
                 described(LinkFile.summary(overlay), null));
     }
 

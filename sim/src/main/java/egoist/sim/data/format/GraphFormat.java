@@ -5,12 +5,10 @@ import egoist.sim.data.FileFormat;
 import egoist.sim.data.Measurements;
 import egoist.sim.data.ReadOptions;
 import egoist.sim.data.Selection;
-import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,54 +42,23 @@ record GraphFormat(
             EdgeListParser::isEdgeList,
             EdgeListParser::parse);
 
-    /** Returns the format of a graph that lies under the given keys in a JSON file. */
-    static GraphFormat json(List<String> path) {
-        return new GraphFormat(
-                "json",
-                "node-link JSON",
-                "",
-                file -> file.beginning().stripLeading().startsWith("{")
-                        && isNodeLink(JsonInput.members(new JsonInput(file, path).outline())),
-                (file, tables) -> parseJson(new JsonInput(file, path), tables));
+    /** Returns the format that reads one graph of a JSON file. */
+    static GraphFormat json(JsonGraph graph) {
+        return new GraphFormat("json", "node-link JSON", "", file -> true, (file, tables) -> graph.parse(tables));
     }
 
     /** Returns the format of a file of links, or null if the file is no graph or the settings read it as a table. */
     static @Nullable GraphFormat ofLinks(DataFile file, Selection selection) {
-        return Stream.of(GRAPHML, EDGE_LIST, GML, json(List.of()))
-                .filter(format -> selection.format() == null || format.id.equals(selection.format()))
-                .filter(format -> format.recognises(file) || (selection.format() != null && !format.id.equals("json")))
+        FileFormats.rejectDot(file);
+        String given = selection.format();
+        return Stream.of(GRAPHML, EDGE_LIST, GML)
+                .filter(format -> given == null ? format.recognises(file) : format.id.equals(given))
                 .filter(format -> selection.sheet() == null && !(format.equals(EDGE_LIST) && selection.to() != null))
                 .findFirst()
+                .or(() -> given == null || given.equals("json")
+                        ? JsonGraph.find(file, selection.sheet()).map(GraphFormat::json)
+                        : Optional.empty())
                 .orElse(null);
-    }
-
-    /** Returns whether the members of a JSON object are a list of nodes and a list of records of links. */
-    static boolean isNodeLink(Map<String, Object> members) {
-        return members.get("nodes") instanceof List<?>
-                && members.getOrDefault("links", members.get("edges")) instanceof List<?> links
-                && links.stream().allMatch(Map.class::isInstance);
-    }
-
-    private static void parseJson(JsonInput input, GraphTables tables) {
-        Map<String, Object> outline = JsonInput.members(input.outline());
-        if (outline.containsKey("directed")) {
-            tables.directedByDefault = "true".equals(outline.get("directed"));
-        }
-        input.at("nodes")
-                .forEach((index, node) -> tables.node(node instanceof String id ? Map.of("id", id) : attributes(node)));
-        input.at(outline.containsKey("links") ? "links" : "edges")
-                .forEach((index, link) -> tables.link(attributes(link), null));
-    }
-
-    /** A list of plain values is one attribute, because NetworkX writes positions and the ids of a grid as lists. */
-    private static Map<String, String> attributes(Object record) {
-        Map<String, String> attributes = JsonTables.flat(record);
-        JsonInput.members(record).forEach((key, value) -> {
-            if (value instanceof List<?> list && list.stream().allMatch(String.class::isInstance)) {
-                attributes.put(key, list.stream().map(String::valueOf).collect(Collectors.joining(", ", "(", ")")));
-            }
-        });
-        return attributes;
     }
 
     @Override

@@ -9,15 +9,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A streaming parser for GraphML, an XML format for graphs. Nested graphs are flattened, and XML nested inside an
- * attribute's value, such as drawing instructions, is skipped. Unlike the importer of the JGraphT library, this parser
+ * A streaming parser for GraphML, an XML format for graphs. Nested graphs are flattened. Of the drawing
+ * instructions inside an attribute's value, only yEd's labels and arrows are read. Unlike the importer of the JGraphT library, this parser
  * respects the default values of attributes and the direction of each individual edge.
  */
 final class GraphMlParser {
     private static final int MAX_KEYS = 1_000;
 
+    /** Marks the data of an edge that is not drawn with just one arrow at its target. */
+    private static final String UNUSUAL_ARROWS = "<arrows>";
+
     /** A declared attribute; {@code domain} is the element that it applies to, or "all". */
-    private record Key(String name, String domain) {}
+    private record Key(String name, String domain, boolean isDrawing) {}
 
     private final XmlInput xml;
     private final GraphTables tables;
@@ -72,7 +75,8 @@ final class GraphMlParser {
         String id = xml.required("id");
         Key key = new Key(
                 Objects.requireNonNullElse(xml.attribute("attr.name"), id),
-                Objects.requireNonNullElse(xml.attribute("for"), "all"));
+                Objects.requireNonNullElse(xml.attribute("for"), "all"),
+                xml.attribute("yfiles.type") != null);
         keys.put(id, key);
         if (keys.size() > MAX_KEYS || defaults.size() > MAX_KEYS) {
             throw xml.error("declares more than " + MAX_KEYS + " keys");
@@ -89,9 +93,28 @@ final class GraphMlParser {
     private void data(Map<String, String> data) {
         String id = xml.required("key");
         Key key = keys.get(id);
+        if (key != null && key.isDrawing) {
+            drawing(data);
+            return;
+        }
         String text = xml.text();
         if (!text.isEmpty() && data.size() < MAX_KEYS) {
             data.put(key == null ? id : key.name, text);
+        }
+    }
+
+    private void drawing(Map<String, String> data) {
+        while (xml.nextChild()) {
+            if (xml.name().equals("NodeLabel")) {
+                String label = xml.text();
+                data.merge("label", label, (first, later) -> first.isEmpty() ? later : first);
+            } else {
+                if (xml.name().equals("Arrows")
+                        && ("none".equals(xml.attribute("target")) || !"none".equals(xml.attribute("source")))) {
+                    data.put(UNUSUAL_ARROWS, "");
+                }
+                drawing(data);
+            }
         }
     }
 
@@ -101,7 +124,12 @@ final class GraphMlParser {
         String own = xml.attribute("directed");
         Boolean directed =
                 own == null ? directedByDefault : Boolean.valueOf(own.equalsIgnoreCase("true") || own.equals("1"));
-        tables.link(source, target, withDefaults("edge", children(directedByDefault)), directed);
+        Map<String, String> data = withDefaults("edge", children(directedByDefault));
+        if (data.remove(UNUSUAL_ARROWS) != null && own == null && Boolean.TRUE.equals(directed)) {
+            tables.doubt = GraphTables.NO_ARROWS;
+            directed = null;
+        }
+        tables.link(source, target, data, directed);
     }
 
     private Map<String, String> withDefaults(String element, Map<String, String> data) {

@@ -1,17 +1,16 @@
 package egoist.sim.data.format;
 
-import egoist.config.ErrorWording;
 import egoist.sim.data.Amount;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.DelayKind;
 import egoist.sim.data.Measurements;
+import egoist.sim.data.NodePositions;
 import egoist.sim.data.Quantity;
 import egoist.sim.data.ReadOptions;
 import egoist.sim.data.Table;
 import egoist.sim.data.Topology;
 import egoist.sim.data.Unit;
 import egoist.sim.data.ValueScale;
-import egoist.sim.input.DataException;
 import egoist.sim.input.Node;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +20,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GraphReader {
     private static final int MAX_SAMPLE = 100_000;
-    private static final int MAX_EXCLUDED_IDS = 20;
+
     private static final String[] UPLINK = {"host_bandwidth_up", "bandwidth_up", "bandwidthup"};
     private static final String[] DOWNLINK = {"host_bandwidth_down", "bandwidth_down", "bandwidthdown"};
 
@@ -75,13 +73,16 @@ final class GraphReader {
                 : "";
         List<Column> unused =
                 attributes.stream().filter(column -> !column.equals(value)).toList();
+        LinkLengths.Advice lengths =
+                topology.hasLocations() ? LinkLengths.Advice.NONE : LinkLengths.advice(unused, options, true);
         topology.suggest(
                 Column.labels(unused.stream()
                         .filter(Column::isNumeric)
                         .filter(column ->
                                 !column.title.matches("id|key") && !ValueColumn.isCountOrLength(column.heading))
                         .toList()),
-                layout + (topology.hasLocations() ? "" : LinkLengths.advice(unused, options, true)));
+                layout + lengths.text(),
+                lengths.settings());
         ValueScale scale = ValueScale.conventional(options, DelayKind.ONE_WAY);
         if (value == null) {
             addLinks(row -> Double.NaN);
@@ -98,7 +99,7 @@ final class GraphReader {
         IntFunction<String> uplink = graph.attribute(UPLINK);
         IntFunction<String> downlink = graph.attribute(DOWNLINK);
         for (Node node : graph.nodes) {
-            int row = topology.node(node.id(), node.name(), node.latitude(), node.longitude());
+            int row = topology.node(node);
             positions.add(row, position.apply(row));
             if (junction.apply(row).matches("1|true")) {
                 topology.markJunction(row);
@@ -178,7 +179,7 @@ final class GraphReader {
 
     /** If a file does not say whether its links are directed, {@link Topology} decides whether to add the reverses. */
     private void addLinks(ToDoubleFunction<Table.Row> values) {
-        Set<String> ids = graph.nodes.stream().map(Node::id).collect(Collectors.toSet());
+        Set<String> ids = graph.ids();
         Set<String> undeclared = new LinkedHashSet<>();
         graph.forEachLink((source, target, directed, row) -> {
             if (!ids.contains(source) || !ids.contains(target)) {
@@ -194,23 +195,8 @@ final class GraphReader {
             }
         });
         if (!undeclared.isEmpty()) {
-            throw DataException.in(file.path(), undeclared(List.copyOf(undeclared)));
+            throw graph.unlisted(List.copyOf(undeclared));
         }
-    }
-
-    /** A map of one community often keeps its links to the nodes of others. */
-    private String undeclared(List<String> ids) {
-        String problem = "its links lead to " + ErrorWording.count(ids.size(), "id") + " that no node has: "
-                + ErrorWording.list(ids, 3) + "; add those nodes";
-        if (ids.size() > MAX_EXCLUDED_IDS || graph.ends.all().size() > 2) {
-            return problem + ", or remove their links";
-        }
-        Stream<String> conditions = graph.ends.all().stream().map(end -> end.label() + "!=" + String.join("|", ids));
-        return problem + ", or set 'where: "
-                + Stream.concat(
-                                Stream.of(options.selection().whereText()).filter(given -> !given.isEmpty()),
-                                conditions)
-                        .collect(Collectors.joining(","))
-                + "' to leave out their links";
+        topology.doubtDirection(graph.doubt());
     }
 }

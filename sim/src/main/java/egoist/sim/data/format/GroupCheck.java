@@ -240,7 +240,7 @@ final class GroupCheck {
         return check;
     }
 
-    private static boolean namesKinds(Column column) {
+    static boolean namesKinds(Column column) {
         Heading heading = column.heading;
         return hasOnly(column, STATE)
                 || ((heading.hasAny(KINDS) || heading.hasAny(STATES))
@@ -334,7 +334,9 @@ final class GroupCheck {
             }
         }
         if (!refused.isEmpty()) {
-            throw DataException.in(file.path(), message(refused, setting, where));
+            // Keeping all kinds of rows hides no later problem.
+            throw DataException.in(file.path(), message(refused, setting, where))
+                    .proposing(setting, allKinds(refused, where));
         }
         return warnings;
     }
@@ -363,11 +365,13 @@ final class GroupCheck {
                         : "' splits the rows of a pair into groups with different values; ")
                 + ErrorWording.chooseOne(setting, choices)
                 + (further.isEmpty() ? "" : ", with a further condition for " + further)
-                + ", or combine the groups with '" + setting + ": " + earlier
-                + columns.stream()
-                        .map(column -> column.column.label() + "=" + RowFilter.ANY)
-                        .collect(Collectors.joining(","))
-                + "'";
+                + ", or combine the groups with '" + setting + ": " + allKinds(columns, where) + "'";
+    }
+
+    private static String allKinds(List<Watched> columns, String where) {
+        return columns.stream()
+                .map(column -> column.column.label() + "=" + RowFilter.ANY)
+                .collect(Collectors.joining(",", where.isEmpty() ? "" : where + ",", ""));
     }
 
     private boolean splits(Watched column, List<Map<String, Group>> split) {

@@ -12,6 +12,7 @@ import egoist.sim.input.DataException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,12 @@ final class JsonFormat implements FileFormat {
         JsonInput input = new JsonInput(file);
         if (input.isSequence()) {
             return readTable(JsonTables.fromLines(input), options);
+        }
+        // Without nodes, the links are a list of pairs.
+        Optional<JsonGraph> graph =
+                JsonGraph.find(file, options.selection().sheet()).filter(found -> found.nodes() != null);
+        if (graph.isPresent()) {
+            return GraphFormat.json(graph.get()).read(file, options);
         }
         Object outline = input.outline();
         for (String key = wrapper(outline); key != null && input.path().size() < MAX_WRAPPERS; key = wrapper(outline)) {
@@ -102,9 +109,7 @@ final class JsonFormat implements FileFormat {
         if (members.get("columns") instanceof List<?> && members.get("data") instanceof List<?>) {
             return readTable(JsonTables.fromSplit(input, members.containsKey("index")), options);
         }
-        if (GraphFormat.isNodeLink(members)) {
-            return GraphFormat.json(input.path()).read(input.file(), options);
-        }
+
         if (isColumns(members)) {
             return readTable(JsonTables.fromColumns(input), options);
         }

@@ -57,9 +57,14 @@ record JsonInput(DataFile file, List<String> path) {
         return beginning.startsWith("{") || beginning.startsWith("[");
     }
 
-    /** Returns the member of this object with the given key. */
+    /** Returns the member of this object with the given key, or the element of this array with that index. */
     JsonInput at(String key) {
         return new JsonInput(file, Stream.concat(path.stream(), Stream.of(key)).toList());
+    }
+
+    /** Returns the path as the setting {@code sheet} writes it. */
+    String keys() {
+        return String.join(".", path);
     }
 
     /** Calls a function with a parser that is positioned on the first token of this value. */
@@ -82,11 +87,9 @@ record JsonInput(DataFile file, List<String> path) {
     }
 
     private void descend(JsonParser parser, String key) {
-        boolean object = parser.currentToken() == JsonToken.START_OBJECT;
-        while (object && parser.nextToken() == JsonToken.PROPERTY_NAME) {
-            boolean found = parser.currentName().equals(key);
-            parser.nextToken();
-            if (found) {
+        boolean container = parser.currentToken().isStructStart();
+        for (int index = 0; container && !parser.nextToken().isStructEnd(); index++) {
+            if (key(parser, index).equals(key)) {
                 return;
             }
             parser.skipChildren();

@@ -1,6 +1,5 @@
 package egoist.sim.data.format;
 
-import egoist.config.ErrorWording;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.TableBuilder;
 import egoist.sim.input.DataException;
@@ -20,11 +19,7 @@ final class JsonRecords {
     private static final int MAX_DEPTH = 3;
 
     /** An array of records or rows, and whether its keys are the headings that the caller expects. */
-    private record Found(JsonInput array, boolean expected) {
-        String path() {
-            return String.join(".", array.path());
-        }
-    }
+    private record Found(JsonInput array, boolean expected) {}
 
     private final @Nullable String listed;
 
@@ -148,12 +143,11 @@ final class JsonRecords {
         List<Found> expected = arrays.stream().filter(Found::expected).toList();
         List<Found> candidates = expected.isEmpty() ? arrays : expected;
         if (candidates.size() > 1) {
-            throw DataException.in(
+            throw DataException.choice(
                     input.file().path(),
-                    "is JSON with several lists of records; "
-                            + ErrorWording.chooseOne(
-                                    "sheet",
-                                    candidates.stream().map(Found::path).toList()));
+                    "is JSON with several lists of records",
+                    "sheet",
+                    candidates.stream().map(found -> found.array.keys()).toList());
         }
         return candidates.get(0).array;
     }

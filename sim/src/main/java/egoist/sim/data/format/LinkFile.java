@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param numbers what the file's numbers stand for, which is known if Egoist wrote it
  * @param declared the nodes that a graph declares, whose names the links use; empty for other files
  * @param statesDirection whether the file says that its links are directed or undirected
+ * @param doubt why the direction is unclear, although the file is a graph; empty if it is not
  */
 public record LinkFile(
         Path file,
@@ -46,6 +47,7 @@ public record LinkFile(
         NumberMeaning numbers,
         List<Node> declared,
         boolean statesDirection,
+        String doubt,
         ReadSummary summary) {
     /**
      * The headings of the columns that say which simulation a link belongs to. Each key of the map {@code links} lists
@@ -53,7 +55,7 @@ public record LinkFile(
      */
     public static final List<String> SETTING = List.of("policy", "metric", "n", "k", "seed");
 
-    static final long BYTES_PER_LINK = 320;
+    public static final long BYTES_PER_LINK = 320;
 
     private static final int PREVIEW_ITEMS = 6;
 
@@ -164,7 +166,7 @@ public record LinkFile(
                 all.stream()
                         .map(link -> new Ends(link.place, first.apply(link.from), first.apply(link.to), link.bothWays))
                         .toList()));
-        return new LinkFile(file, alike, columns, axes, numbers, declared, statesDirection, summary);
+        return new LinkFile(file, alike, columns, axes, numbers, declared, statesDirection, doubt, summary);
     }
 
     /** Returns whether the reverse of every link is listed too. */

@@ -5,6 +5,7 @@ import egoist.sim.data.Quantity;
 import egoist.sim.data.ReadOptions;
 import egoist.sim.data.Unit;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -16,6 +17,11 @@ final class LinkLengths {
     private static final Set<String> LENGTH = Set.of("length", "len", "distance", "dist");
     private static final Set<String> OTHER_UNITS =
             Set.of("m", "metre", "metres", "meter", "meters", "mi", "mile", "miles", "nmi", "ft", "feet");
+
+    /** The end of an error message, and the settings that it proposes. */
+    record Advice(String text, Map<String, String> settings) {
+        static final Advice NONE = new Advice("", Map.of());
+    }
 
     private LinkLengths() {}
 
@@ -45,21 +51,25 @@ final class LinkLengths {
      * Returns advice to append to an error message, which says how to use the lengths among the columns; empty if there
      * are none.
      */
-    static String advice(List<Column> columns, ReadOptions options, boolean isTopology) {
+    static Advice advice(List<Column> columns, ReadOptions options, boolean isTopology) {
         boolean inKilometres = !among(columns, options).isEmpty();
         List<Column> lengths = columns.stream()
                 .filter(column -> options.quantity() == Quantity.LATENCY && column.heading.hasAny(LENGTH))
                 .toList();
         if (inKilometres) {
-            return "; if the rows are physical links, set 'paths: best'";
+            return new Advice("; if the rows are physical links, set 'paths: best'", Map.of("paths", "best"));
         }
         if (lengths.isEmpty()) {
-            return "";
+            return Advice.NONE;
         }
         if (lengths.stream().noneMatch(column -> column.isNumeric() && mayBeKilometres(column))) {
-            return "; if these are physical links, convert their lengths to km, under the heading 'length_km'";
+            return new Advice(
+                    "; if these are physical links, convert their lengths to km, under the heading 'length_km'",
+                    Map.of());
         }
-        return "; if these are physical links with lengths in km, set 'unit: km'"
-                + (isTopology ? "" : " and 'paths: best'");
+        return new Advice(
+                "; if these are physical links with lengths in km, set 'unit: km'"
+                        + (isTopology ? "" : " and 'paths: best'"),
+                isTopology ? Map.of("unit", "km") : Map.of("unit", "km", "paths", "best"));
     }
 }

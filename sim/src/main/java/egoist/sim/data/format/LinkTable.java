@@ -160,6 +160,7 @@ final class LinkTable {
                         || allUndirected
                         || (type >= 0 && !table.columns().get(type).distinct().isEmpty())
                         || DIRECTED.matcher(table.file().beginning()).lookingAt(),
+                "",
                 table.described(
                         undirected.isEmpty() ? read : read.noted("an undirected link counts in each direction"), used));
     }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -203,14 +204,19 @@ final class MarkdownFormat implements FileFormat {
                 int value = part.isZero(column) ? ValueScale.MISSING : scale.value(cell);
                 if (value < ValueScale.MISSING && from != to) {
                     throw DataException.in(
-                            file.path(),
-                            "'" + ErrorWording.excerpt(cell) + "' from '" + line.get(0) + "' to '"
-                                    + part.receivers().get(column)
-                                    + (value == ValueScale.TEXT
-                                            ? "' is not a number"
-                                            : "' is too large; "
-                                                    + ValueScale.smallerUnits(
-                                                            scale.options().quantity())));
+                                    file.path(),
+                                    "'" + ErrorWording.excerpt(cell) + "' from '" + line.get(0) + "' to '"
+                                            + part.receivers().get(column)
+                                            + (value == ValueScale.TEXT
+                                                    ? "' is not a number"
+                                                    : "' is too large; "
+                                                            + ValueScale.smallerUnits(scale.options()
+                                                                    .quantity())))
+                            .proposing(
+                                    value == ValueScale.TEXT
+                                            ? Map.of()
+                                            : ValueScale.smallerUnit(
+                                                    scale.options().quantity()));
                 }
                 pairs.add(from, to, value);
             }

@@ -12,6 +12,7 @@ import egoist.sim.data.ValueScale;
 import egoist.sim.input.DataException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -135,7 +136,14 @@ final class MatrixRows {
                 : "is too large: at most " + scale.largest() + " " + scale.unit() + " is possible; "
                         + ValueScale.smallerUnits(scale.options().quantity());
         return new BadCell(
-                rows.size(), column, text, reader.error(field, "'" + ErrorWording.excerpt(text) + "' " + problem));
+                rows.size(),
+                column,
+                text,
+                reader.error(field, "'" + ErrorWording.excerpt(text) + "' " + problem)
+                        .proposing(
+                                code == ValueScale.TEXT
+                                        ? Map.of()
+                                        : ValueScale.smallerUnit(scale.options().quantity())));
     }
 
     /** Returns whether a row holds values rather than column names or a remark. */

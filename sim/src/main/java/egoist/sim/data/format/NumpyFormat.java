@@ -199,9 +199,11 @@ final class NumpyFormat implements FileFormat {
                 int value = Double.isInfinite(number) ? ValueScale.MISSING : scale.value(number);
                 if (value == ValueScale.TOO_LARGE && row != column) {
                     throw DataException.in(
-                            file.path(),
-                            "row " + (row + 1) + ", column " + (column + 1) + ": " + number + " is too large; "
-                                    + ValueScale.smallerUnits(scale.options().quantity()));
+                                    file.path(),
+                                    "row " + (row + 1) + ", column " + (column + 1) + ": " + number + " is too large; "
+                                            + ValueScale.smallerUnits(
+                                                    scale.options().quantity()))
+                            .proposing(ValueScale.smallerUnit(scale.options().quantity()));
                 }
                 values[row][column] = value;
             }

@@ -6,6 +6,7 @@ import egoist.sim.data.Table;
 import egoist.sim.input.DataException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +78,7 @@ public enum OtherTable {
     }
 
     DataException rejection(DataFile file) {
-        return DataException.in(file.path(), description);
+        return DataException.in(file.path(), description)
+                .proposing(this == PLACES ? Map.of("format", PlacesFormat.ID) : Map.of());
     }
 }

@@ -130,13 +130,16 @@ final class PairListReader {
             boolean clear = found.size() == 1
                     && EndRole.namesBothEnds(
                             chosen.all().stream().map(column -> column.title).toList(), 1);
+            Map<String, String> settings = chosen.settings();
             throw DataException.in(
-                    table.file.path(),
-                    unused.describe(found) + "; if a row has several pairs, write each in a row of its own;"
-                            + " if each row is one pair, "
-                            + (clear
-                                    ? "set " + chosen.settings()
-                                    : "remove all columns but its two ends and its value"));
+                            table.file.path(),
+                            unused.describe(found) + "; if a row has several pairs, write each in a row of its own;"
+                                    + " if each row is one pair, "
+                                    + (clear
+                                            ? "set 'from: " + settings.get("from") + "' and 'to: " + settings.get("to")
+                                                    + "'"
+                                            : "remove all columns but its two ends and its value"))
+                    .proposing(clear ? settings : Map.of());
         }
     }
 
@@ -162,6 +165,7 @@ final class PairListReader {
                 }
             }
         }
+        filter.requireMeantValues(table.file);
         states.verify(table.file, "where", filter.text());
         groups.verify(table.file, "where", filter.text()).forEach(pairs::warn);
         if (table.beginsWithColumnNumbers()) {
@@ -210,7 +214,7 @@ final class PairListReader {
             totals++;
         } else if (from.isEmpty() && to.isEmpty()) {
             remarks++;
-        } else if (!filter.keeps(row)) {
+        } else if (!filter.selects(row)) {
             filtered++;
         } else if (senderName.isEmpty() || to.isEmpty()) {
             throw row.wrong((to.isEmpty() ? ends.to() : ends.from()).get(0).index, "the name of a node is empty");

@@ -15,14 +15,17 @@ import egoist.sim.data.Table;
 import egoist.sim.data.Unit;
 import egoist.sim.data.ValueScale;
 import egoist.sim.input.DataException;
+import egoist.sim.input.Estimate;
 import egoist.sim.input.GreatCircle;
 import egoist.sim.input.Node;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Reads the places of the nodes in a table or graph, and gives each pair the delay of light in fibre along the
@@ -86,7 +89,16 @@ public final class PlacesFormat implements FileFormat {
                 ? List.of()
                 : List.of("these nodes have no location, and so no delays: " + ErrorWording.list(unlocated, 5));
         return new MatrixCleaner(file, scale, delays)
-                .measurements(name(), nodes, graph == null ? "column of names" : "nodes", notes, List.of(warning));
+                .measurements(
+                        name(),
+                        nodes.stream()
+                                .map(node -> node.located() ? node : node.asJunction())
+                                .toList(),
+                        graph == null ? "column of names" : "nodes",
+                        notes,
+                        List.of(warning))
+                .withChoices(choices ->
+                        choices.withEstimate(new Estimate(1, 1, "of the delays are estimated from distances")));
     }
 
     private static int micros(Node from, Node to) {
@@ -102,7 +114,10 @@ public final class PlacesFormat implements FileFormat {
     }
 
     private static List<Node> nodes(Records table) {
-        int name = Table.column(table.titles(), "name", "label", "site", "city", "host", "node", "id");
+        List<Integer> texts = table.textColumns();
+        int usual = Table.column(table.titles(), "name", "label", "host", "hostname", "site", "city", "node", "id");
+        // An unusual heading such as 'server' still names the nodes.
+        int name = usual >= 0 || texts.isEmpty() ? usual : texts.get(0);
         int latitude = Table.column(table.titles(), LATITUDE);
         int longitude = Table.column(table.titles(), "lon", "lng", "long", "longitude");
         if (name < 0 || latitude < 0 || longitude < 0) {
@@ -126,24 +141,33 @@ public final class PlacesFormat implements FileFormat {
             if (node.name().isEmpty() || !names.add(node.name())) {
                 repeated.add(row.wrong(name, "each place needs a name or an id of its own"));
             }
-            nodes.add(node);
+            nodes.add(node.withOtherNames(
+                    texts.stream().map(row::text).map(SpreadsheetText::read).toList()));
             Measurements.requireSupportedSize(table.file(), nodes.size());
         });
-        // Tables of links often refer to the ids, as Gephi's do. A column with gaps or repetitions identifies nothing.
-        if (nodes.stream()
-                        .map(Node::id)
+        // Tables of links often refer to the ids, as Gephi's do.
+        if (identifies(Node::id, nodes)) {
+            return Node.uniquelyNamed(table.file().path(), nodes);
+        }
+        Function<Node, String> unique = Stream.<Function<Node, String>>concat(
+                        Stream.of(Node::name),
+                        IntStream.range(0, texts.size()).mapToObj(column -> node -> node.otherName(column)))
+                .filter(cell -> identifies(cell, nodes))
+                .findFirst()
+                .orElseThrow(() -> repeated.get(0));
+        return nodes.stream()
+                .map(node -> node.withName(unique.apply(node)).withId(""))
+                .toList();
+    }
+
+    /** A column with gaps or repetitions identifies nothing. */
+    private static boolean identifies(Function<Node, String> cell, List<Node> nodes) {
+        return nodes.stream()
+                        .map(cell)
                         .filter(Predicate.not(String::isEmpty))
                         .distinct()
                         .count()
-                == nodes.size()) {
-            return Node.uniquelyNamed(table.file().path(), nodes);
-        }
-        if (!repeated.isEmpty()) {
-            throw repeated.get(0);
-        }
-        return nodes.stream()
-                .map(node -> new Node(node.name(), node.latitude(), node.longitude()))
-                .toList();
+                == nodes.size();
     }
 
     private static double degrees(Table.Row row, int column, int most) {

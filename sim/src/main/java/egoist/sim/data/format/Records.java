@@ -200,6 +200,14 @@ public final class Records {
         return known;
     }
 
+    /** Returns the indices of the columns that hold text rather than numbers or times. */
+    List<Integer> textColumns() {
+        return columns().stream()
+                .filter(Column::isText)
+                .map(column -> column.index)
+                .toList();
+    }
+
     /**
      * Passes on each row of data that the setting {@code where} keeps. A row such as {@code #1 Pool,500} is data if it is
      * valid as such, unless the same name also occurs without the {@code #}, which shows that the row is commented out.
@@ -216,7 +224,7 @@ public final class Records {
                 if (!isBelowHeader(row) || isBlank(row) || (row.mayBeComment() && !isData(row, name, valid))) {
                     continue;
                 }
-                if (!filter.keeps(row)) {
+                if (!filter.selects(row)) {
                     leaveOut("without " + ErrorWording.excerpt(filter.text()));
                     continue;
                 }
@@ -230,6 +238,7 @@ public final class Records {
         if (!kept && !selection.where().isEmpty()) {
             throw filter.noRows(file);
         }
+        filter.requireMeantValues(file);
         if (!namesWithHash.isEmpty()) {
             warn("lines that start with # are read as data (" + ErrorWording.list(namesWithHash, 3)
                     + "); put a space after the # of a comment");
@@ -341,8 +350,10 @@ public final class Records {
                 units.add(cell);
             }
             if (units.size() > 1) {
+                List<String> choices = RowFilter.choices(selection, column, units);
                 throw row.wrong("column '" + column.displayName() + "' has several units; convert all rows to one, or "
-                        + ErrorWording.chooseOne("where", RowFilter.choices(selection, column, units)));
+                                + ErrorWording.chooseOne("where", choices))
+                        .proposing("where", choices.get(0));
             }
         });
         return units.isEmpty() ? null : units.get(0);
@@ -357,12 +368,14 @@ public final class Records {
         UnusedColumns unused = unusedColumns(List.of(names));
         List<Integer> found = unused.all().stream().filter(unused::holdsNodes).toList();
         if (!found.isEmpty()) {
+            boolean unclear = found.size() > 1 || (!names.label().equals(names.title) && hasHeader());
             throw DataException.in(
-                    file.path(),
-                    unused.describe(found) + "; "
-                            + (found.size() > 1 || (!names.label().equals(names.title) && hasHeader())
-                                    ? "write one node in each row, and remove those columns"
-                                    : "if each row describes only one node, set 'name: " + names.label() + "'"));
+                            file.path(),
+                            unused.describe(found) + "; "
+                                    + (unclear
+                                            ? "write one node in each row, and remove those columns"
+                                            : "if each row describes only one node, set 'name: " + names.label() + "'"))
+                    .proposing(unclear ? Map.of() : Map.of("name", names.label()));
         }
     }
 

@@ -1,6 +1,7 @@
 package egoist.sim.data.format;
 
 import egoist.config.ErrorWording;
+import egoist.config.Nearest;
 import egoist.sim.data.Amount;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.Selection;
@@ -8,10 +9,13 @@ import egoist.sim.data.Table;
 import egoist.sim.data.Unit;
 import egoist.sim.input.DataException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +30,7 @@ final class RowFilter {
     static final String ANY = "*";
 
     private static final String OR = "|";
+    private static final int MAX_CELLS = 1_000;
 
     /** The name of the network tier (class of service) that cloud providers use by default. */
     private static final String DEFAULT_TIER = "premium";
@@ -42,7 +47,11 @@ final class RowFilter {
         }
 
         private boolean matchesOne(Table.Row row) {
-            return Stream.of(value.split("\\|", -1)).anyMatch(one -> matches(row, one.strip()));
+            return alternatives().anyMatch(one -> matches(row, one));
+        }
+
+        Stream<String> alternatives() {
+            return Stream.of(value.split("\\|", -1)).map(String::strip);
         }
 
         private boolean matches(Table.Row row, String wanted) {
@@ -61,6 +70,12 @@ final class RowFilter {
     private final List<Condition> conditions = new ArrayList<>();
     private final List<LossMarker> lossMarkers = new ArrayList<>();
 
+    /** The values in the conditions that no row has had so far, in the column of any condition that lists them. */
+    private final Set<String> unseen = new LinkedHashSet<>();
+
+    /** For each condition, cells that an unseen value may stand for: those that it would have excluded, or selected. */
+    private final Map<Condition, Set<String>> otherCells = new HashMap<>();
+
     private RowFilter() {}
 
     /** Returns a filter that applies only the setting, without the rules for measurements. */
@@ -68,11 +83,17 @@ final class RowFilter {
         RowFilter filter = new RowFilter();
         where.forEach((key, value) -> filter.conditions.add(new Condition(
                 Column.require(file, columns, "where", Selection.column(key)), value, key.endsWith("!"))));
+        filter.conditions.stream()
+                .flatMap(Condition::alternatives)
+                .filter(value -> !value.isEmpty() && !value.equals(ANY))
+                .forEach(filter.unseen::add);
         return filter;
     }
 
     RowFilter(DataFile file, List<Column> columns, Map<String, String> where) {
-        conditions.addAll(only(file, columns, where).conditions);
+        RowFilter given = only(file, columns, where);
+        conditions.addAll(given.conditions);
+        unseen.addAll(given.unseen);
         for (Column column : columns) {
             if (fixes(column)) {
                 continue;
@@ -125,6 +146,68 @@ final class RowFilter {
             }
         }
         return true;
+    }
+
+    /** Returns whether a row is kept, and notes its cells for {@link #requireMeantValues}. */
+    boolean selects(Table.Row row) {
+        boolean kept = keeps(row);
+        for (Condition condition : unseen.isEmpty() ? List.<Condition>of() : conditions) {
+            condition
+                    .alternatives()
+                    .filter(value -> condition.matches(row, value) || condition.matches(row, condition.value))
+                    .forEach(unseen::remove);
+            Set<String> cells =
+                    otherCells.computeIfAbsent(condition, any -> new TreeSet<>(String.CASE_INSENSITIVE_ORDER));
+            if ((condition.negated ? kept : !condition.holds(row)) && cells.size() < MAX_CELLS) {
+                cells.add(row.text(condition.column.index));
+            }
+        }
+        return kept;
+    }
+
+    /**
+     * Refuses a value that no row has, if it was probably meant for another. All rows must have been passed to
+     * {@link #selects}.
+     */
+    void requireMeantValues(DataFile file) {
+        for (Condition condition : conditions) {
+            Set<String> cells = otherCells.getOrDefault(condition, Set.of());
+            List<String> filled = cells.stream().filter(cell -> !cell.isEmpty()).toList();
+            for (String value :
+                    condition.alternatives().filter(unseen::contains).toList()) {
+                // A condition such as loss!=100 excludes a measurement that need not occur.
+                boolean isLabel = !Amount.of(value).isNumber() || GroupCheck.namesKinds(condition.column);
+                boolean isNear = Nearest.of(value, filled).isPresent();
+                if (isLabel && (condition.negated ? filled.size() > 1 || (isNear && cells.size() > 1) : isNear)) {
+                    throw DataException.in(
+                                    file.path(),
+                                    "no row has '" + ErrorWording.excerpt(value) + "' in the column '"
+                                            + condition.column.displayName() + "', so the condition "
+                                            + ErrorWording.excerpt(condition.text())
+                                            + (condition.negated ? " keeps" : " leaves out") + " the rows with "
+                                            + ErrorWording.list(filled, 6) + "; correct the value, or set 'where: "
+                                            + withoutUnseen() + "' if that is right"
+                                            + ErrorWording.didYouMean(value, filled))
+                            .proposing("where", withoutUnseen());
+                }
+            }
+        }
+    }
+
+    /** Returns a value of {@code where} that keeps the same rows, and names only values that occur. */
+    private String withoutUnseen() {
+        return conditions.stream()
+                .map(condition -> {
+                    String seen = condition
+                            .alternatives()
+                            .filter(value -> !unseen.contains(value))
+                            .collect(Collectors.joining(OR));
+                    return seen.isEmpty() && !condition.value.isEmpty()
+                            ? new Condition(condition.column, ANY, false)
+                            : new Condition(condition.column, seen, condition.negated);
+                })
+                .map(Condition::text)
+                .collect(Collectors.joining(","));
     }
 
     /** Returns whether a column such as {@code success} or {@code loss} shows that the row's value is not a measurement. */

@@ -66,14 +66,15 @@ final class RowValues {
                 && options.selection().value() == null
                 && new ValueColumn(file, options).isExcluded(metric)) {
             throw DataException.in(
-                    file.path(),
-                    "holds the metric '" + ErrorWording.excerpt(metricColumn.cells.get(0))
-                            + "', which does not look like "
-                            + options.quantity().plural()
-                            + (ValueColumn.isCountOrLength(metric)
-                                    ? ""
-                                    : "; to use it anyway, "
-                                            + ErrorWording.chooseOne("value", List.of(column.label()))));
+                            file.path(),
+                            "holds the metric '" + ErrorWording.excerpt(metricColumn.cells.get(0))
+                                    + "', which does not look like "
+                                    + options.quantity().plural()
+                                    + (ValueColumn.isCountOrLength(metric)
+                                            ? ""
+                                            : "; to use it anyway, "
+                                                    + ErrorWording.chooseOne("value", List.of(column.label()))))
+                    .proposing(ValueColumn.isCountOrLength(metric) ? Map.of() : Map.of("value", column.label()));
         }
         Caption caption = Caption.of(file.dialect().titleText(), options.quantity());
         Optional<DelayKind> kind = Stream.of(
@@ -110,11 +111,11 @@ final class RowValues {
                             .distinct()
                             .count()
                     > 1) {
-                throw DataException.in(
+                throw DataException.choice(
                         file.path(),
-                        "column '" + other.displayName() + "' mixes round trips and one-way delays; "
-                                + ErrorWording.chooseOne(
-                                        "where", RowFilter.choices(options.selection(), other, labels)));
+                        "column '" + other.displayName() + "' mixes round trips and one-way delays",
+                        "where",
+                        RowFilter.choices(options.selection(), other, labels));
             }
             if (!labels.isEmpty() && labels.size() == other.distinct().size()) {
                 return Heading.of(labels.get(0)).kind();

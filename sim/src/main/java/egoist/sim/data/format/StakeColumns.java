@@ -1,6 +1,5 @@
 package egoist.sim.data.format;
 
-import egoist.config.ErrorWording;
 import egoist.sim.data.Selection;
 import egoist.sim.input.DataException;
 import java.util.List;
@@ -143,10 +142,10 @@ record StakeColumns(int name, int value) {
     }
 
     private static DataException unclear(Records table, String key, String what, @Nullable List<Column> candidates) {
-        return DataException.in(
+        return DataException.choice(
                 table.file().path(),
-                "it is unclear which column holds the " + what + "; "
-                        + ErrorWording.chooseOne(
-                                key, Column.labels(candidates == null ? table.columns() : candidates)));
+                "it is unclear which column holds the " + what,
+                key,
+                Column.labels(candidates == null ? table.columns() : candidates));
     }
 }

@@ -9,6 +9,7 @@ import egoist.sim.data.Unit;
 import egoist.sim.input.DataException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -245,15 +246,18 @@ final class ValueColumn {
             }
         }
         List<String> numeric = offered(free.stream().filter(Column::isNumeric).toList());
+        LinkLengths.Advice lengths = LinkLengths.advice(free, options, options.isTopology());
         throw DataException.in(
-                file.path(),
-                "is a list of pairs without a column of " + options.quantity().plural()
-                        + (numeric.isEmpty()
-                                ? "; no other column holds numbers that could be "
-                                        + options.quantity().plural()
-                                : "; the columns with numbers look like something else; to use one anyway, "
-                                        + ErrorWording.chooseOne("value", numeric))
-                        + LinkLengths.advice(free, options, options.isTopology()));
+                        file.path(),
+                        "is a list of pairs without a column of "
+                                + options.quantity().plural()
+                                + (numeric.isEmpty()
+                                        ? "; no other column holds numbers that could be "
+                                                + options.quantity().plural()
+                                        : "; the columns with numbers look like something else; to use one anyway, "
+                                                + ErrorWording.chooseOne("value", numeric))
+                                + lengths.text())
+                .proposing(numeric.isEmpty() ? lengths.settings() : Map.of("value", numeric.get(0)));
     }
 
     /**
@@ -268,10 +272,8 @@ final class ValueColumn {
             return null;
         }
         if (lengths.size() > 1) {
-            throw DataException.in(
-                    file.path(),
-                    "several columns could hold the lengths; "
-                            + ErrorWording.chooseOne("value", Column.labels(lengths)));
+            throw DataException.choice(
+                    file.path(), "several columns could hold the lengths", "value", Column.labels(lengths));
         }
         return lengths.get(0);
     }
@@ -418,10 +420,11 @@ final class ValueColumn {
     }
 
     private DataException ambiguous(List<Column> alternatives) {
-        return DataException.in(
+        return DataException.choice(
                 file.path(),
-                "several columns could hold the " + options.quantity().plural() + "; "
-                        + ErrorWording.chooseOne("value", offered(alternatives)));
+                "several columns could hold the " + options.quantity().plural(),
+                "value",
+                offered(alternatives));
     }
 
     /** Returns whether two columns such as {@code rtt_ms} and {@code rtt_s} have the same values within 1 %. */

@@ -20,7 +20,8 @@
  *       converted to such a list.
  *   <li>Matrices: {@code MatrixRows} collects the table cells, and {@code MatrixLayout} and {@code NamedAxes} separate
  *       the hosts' names from the values.
- *   <li>Graphs: the parser of each {@code GraphFormat} fills {@code GraphTables}, a table of nodes and one of links.
+ *   <li>Graphs: the parser of each {@code GraphFormat}, such as {@code JsonGraph}, fills {@code GraphTables}, a table of
+ *       nodes and one of links.
  *       {@code GraphFile} finds the names and the ends in them, for an overlay's links and for {@code GraphReader}, which
  *       makes a matrix.
  *   <li>Other tables: {@code Records} reads tables with one item in each row. The items are weights of peers

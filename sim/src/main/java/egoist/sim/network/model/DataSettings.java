@@ -93,7 +93,7 @@ public final class DataSettings {
                     "sheet",
                     1,
                     MAX_POSITION,
-                    "sheet of a workbook, by name or by number from 1; auto: the first with a table"),
+                    "sheet of a workbook, by name or by number from 1, or the graph in JSON that has several; auto: the first sheet with a table"),
             Parameter.choice(
                     "transpose",
                     AUTO,

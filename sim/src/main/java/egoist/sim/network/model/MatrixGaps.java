@@ -2,6 +2,7 @@ package egoist.sim.network.model;
 
 import egoist.config.ErrorWording;
 import egoist.protocol.metric.PathAlgebra;
+import egoist.sim.input.Estimate;
 import egoist.sim.network.LinkedPairs.Link;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +22,7 @@ final class MatrixGaps {
      * If a delay must be estimated, it is that of the shortest path through one other host, or else the median of the
      * matrix.
      */
-    static Matrix filled(Matrix matrix, List<Link> links) {
+    static Matrix filled(Matrix matrix, List<Link> links, int linked) {
         List<Link> gaps = links.stream()
                 .filter(link -> isGap(matrix, link.from(), link.to()) || isGap(matrix, link.to(), link.from()))
                 .sorted((a, b) -> Boolean.compare(a.micros() < 0, b.micros() < 0))
@@ -48,10 +49,13 @@ final class MatrixGaps {
         }
         String warning =
                 "the file lacks the delay of " + ErrorWording.count(estimated, "linked pair") + ", so it is estimated";
+        Estimate share =
+                new Estimate(estimated, linked, "of the present links lack a measured delay, and have an estimate");
         return matrix.with(
                 rows,
                 estimated > 0
-                        ? read -> read.warned(warning)
+                        ? read ->
+                                read.warned(warning).withChoices(read.choices().withEstimate(share))
                         : read -> read.noted("the present links give the delays that it lacks for them"));
     }
 

@@ -216,9 +216,9 @@ final class MatrixLatency implements LatencyModel, LinkedPairs {
     }
 
     @Override
-    public LatencyModel linking(List<Link> links) {
+    public LatencyModel linking(List<Link> links, int linked) {
         List<Matrix> filled = series.matrices().stream()
-                .map(matrix -> MatrixGaps.filled(matrix, links))
+                .map(matrix -> MatrixGaps.filled(matrix, links, linked))
                 .toList();
         Series complete = new Series(filled, series.periodMicros(), series.repeats());
         return complete.equals(series) ? this : new MatrixLatency(this, complete);

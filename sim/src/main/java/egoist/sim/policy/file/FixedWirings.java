@@ -151,6 +151,10 @@ public final class FixedWirings implements PolicyHooks, PolicyHints, LinksFromFi
             Selection selection = TableSettings.ofLinks(parameters.withDefaults(more));
             return twoWay ? LinkFile.readTwoWay(Path.of(file), selection) : LinkFile.read(Path.of(file), selection);
         });
+        if (!links.doubt().isEmpty() && parameters.choice("links").equals("auto") && !links.isSymmetric()) {
+            throw DataException.in(links.file(), links.doubt() + "; set 'links: both-ways' or 'links: one-way'")
+                    .proposing("links", "one-way");
+        }
         NumberMeaning numbers =
                 NumberMeaning.valueOf(parameters.choice("numbers").toUpperCase(Locale.ROOT));
         Source source = new Source(
@@ -216,12 +220,15 @@ public final class FixedWirings implements PolicyHooks, PolicyHints, LinksFromFi
             ends = ends(links, request.peers(), request.members());
             ends.shuffle(request.seeds().random(STREAM), source.anyDegree);
         }
-        ends.requireNoRelayLeftOut(links);
+        RemainingLinks remaining = new RemainingLinks(links, ends, bothWays);
+        if (!source.assign.equals(NameMatch.BY_NAME)) {
+            remaining.requireNoneCut();
+        }
         int peers = request.peers().count();
         PlacedLinks placed = new PlacedLinks(peers, request.members());
         Map<Integer, Ends> lastLinks = new TreeMap<>();
-        for (Ends link : links) {
-            if (!source.isIgnoredLoop(link, random) && !ends.skips(link.from()) && !ends.skips(link.to())) {
+        for (Ends link : remaining.links()) {
+            if (!source.isIgnoredLoop(link, random)) {
                 lastLinks.put(placed.add(link, ends), link);
             }
         }
@@ -293,9 +300,14 @@ public final class FixedWirings implements PolicyHooks, PolicyHints, LinksFromFi
 
     @Override
     public Optional<NameMatch> match(PeerResolver peers, BitSet members) {
-        return source.links.links().size() > 1
-                ? Optional.empty()
-                : Optional.of(anyEnds(source.links, peers, members).match());
+        LinkEnds ends = anyEnds(source.links, peers, members);
+        if (source.links.links().size() > 1 || !ends.match().mayBeByName()) {
+            // Of several overlays, the first shows only whether the file is about other machines.
+            return Optional.of(ends.match())
+                    .filter(match -> source.links.links().size() == 1 || match.isRandomByDefault());
+        }
+        List<Ends> links = source.links.links().values().iterator().next();
+        return Optional.of(ends.match().noting(new RemainingLinks(links, ends, bothWays).notes()));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package egoist.sim.policy.file;
 
-import egoist.config.ErrorWording;
 import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.data.format.LinkFile;
@@ -13,17 +12,16 @@ import egoist.sim.network.PeerResolver;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jgrapht.alg.util.UnionFind;
 
 /**
  * Translates the node names or numbers in a user's file of overlay links into the ids of simulated peers. If
@@ -34,7 +32,7 @@ final class LinkEnds {
     private final PeerResolver peers;
     private final List<String> names;
 
-    /** The ids of those nodes of a graph that the network knows by their ids rather than their names. */
+    /** What the network calls those nodes of a graph that it knows by an id or attribute rather than by their names. */
     private final Map<String, String> ids;
 
     private final NameMatch match;
@@ -58,7 +56,7 @@ final class LinkEnds {
                 .flatMap(link -> Stream.of(link.from(), link.to()))
                 .distinct()
                 .toList();
-        this.ids = ids(file.declared(), peers);
+        this.ids = assign.equals(NameMatch.RANDOM) ? Map.of() : ids(file.declared(), peers);
         this.skipsUnknown = assign.equals(NameMatch.BY_NAME);
         // Such a file is known to be about this network, so a name that is not found is an error.
         boolean ofNetwork = (numbers != NumberMeaning.AUTO || ofGroup) && assign.equals(NameMatch.AUTO);
@@ -72,19 +70,70 @@ final class LinkEnds {
         this.match = new NameMatch(file.file(), names.stream().map(this::known).toList(), peers, rules);
     }
 
-    /** Unrelated graphs share small numbers as ids, so these count only if they are the names of the network's nodes. */
     private static Map<String, String> ids(List<Node> declared, PeerResolver peers) {
-        boolean numbers = declared.stream()
-                        .filter(node -> peers.isName(node.id()))
+        if (declared.isEmpty()) {
+            return Map.of();
+        }
+        Set<String> ofNetwork = peers.nodes().places().stream()
+                .map(place -> PeerResolver.key(place.name()))
+                .collect(Collectors.toSet());
+        boolean serialsCount = declared.stream()
+                        .filter(node -> ofNetwork.contains(PeerResolver.key(node.id())))
                         .count()
                 > declared.stream().filter(node -> peers.isName(node.name())).count();
-        return declared.stream()
-                .filter(node -> peers.isName(node.id()) && (numbers || PeerResolver.number(node.id()) < 0))
+        List<Node> byId = declared.stream()
+                .filter(node -> peers.isName(node.id()) && (serialsCount || !isSerial(node.id())))
+                .toList();
+        if (byId.isEmpty()
+                && declared.stream()
+                        .map(Node::name)
+                        .noneMatch(name -> peers.isName(name) || (!isSerial(name) && peers.isNameOrId(name)))) {
+            return byAttribute(declared, peers);
+        }
+        return byId.stream()
                 .filter(node -> !peers.isName(node.name())
                         || !Arrays.equals(
                                 peers.peers(node.name(), NumberMeaning.NODES),
                                 peers.peers(node.id(), NumberMeaning.NODES)))
                 .collect(Collectors.toMap(Node::name, Node::id, (first, second) -> first));
+    }
+
+    /**
+     * Unrelated graphs share ids such as 3, or n3 from igraph and yEd. These count only if they are the names of the
+     * network's nodes.
+     */
+    private static boolean isSerial(String id) {
+        return PeerResolver.number(id.startsWith("n") ? id.substring(1) : id) >= 0;
+    }
+
+    /**
+     * Names the nodes of a graph by the attribute in which the network finds most of them. One attribute serves for all,
+     * because a node that the network lacks may well share its city with one that it has.
+     */
+    private static Map<String, String> byAttribute(List<Node> declared, PeerResolver peers) {
+        int columns = declared.stream()
+                .mapToInt(node -> node.otherNames().size())
+                .max()
+                .orElse(0);
+
+        return IntStream.range(0, columns)
+                .mapToObj(column -> foundBy(node -> node.otherName(column), declared, peers))
+                .max(Comparator.<Map<String, String>>comparingLong(found ->
+                                found.values().stream().filter(peers::isName).count())
+                        .thenComparingInt(Map::size))
+                .orElse(Map.of());
+    }
+
+    /** Returns the attribute of each node that the network finds by it, and that does not share it with another. */
+    private static Map<String, String> foundBy(
+            Function<Node, String> attribute, List<Node> declared, PeerResolver peers) {
+        return declared.stream()
+                .filter(node -> !isSerial(attribute.apply(node)) && peers.isNameOrId(attribute.apply(node)))
+                .collect(Collectors.groupingBy(attribute.andThen(PeerResolver::key)))
+                .values()
+                .stream()
+                .filter(alike -> alike.size() == 1)
+                .collect(Collectors.toMap(alike -> alike.get(0).name(), alike -> attribute.apply(alike.get(0))));
     }
 
     private String known(String name) {
@@ -142,34 +191,9 @@ final class LinkEnds {
                 && (match.isLeftOut(known(name)) || (skipsUnknown && !match.finds(known(name))));
     }
 
-    /** Refuses to cut an overlay apart by leaving out nodes, because each policy would get credit for joining it again. */
-    void requireNoRelayLeftOut(List<Ends> links) {
-        Set<String> leftOut = names.stream().filter(this::skips).collect(Collectors.toCollection(LinkedHashSet::new));
-        if (leftOut.isEmpty() || skipsUnknown) {
-            return;
-        }
-        UnionFind<String> whole = new UnionFind<>(new HashSet<>(names));
-        UnionFind<String> rest = new UnionFind<>(new HashSet<>(names));
-        for (Ends link : links) {
-            whole.union(link.from(), link.to());
-            if (!leftOut.contains(link.from()) && !leftOut.contains(link.to())) {
-                rest.union(link.from(), link.to());
-            }
-        }
-        Map<String, String> firstOfIsland = new HashMap<>();
-        for (String name : names) {
-            String other = leftOut.contains(name) ? name : firstOfIsland.computeIfAbsent(whole.find(name), any -> name);
-            if (!rest.inSameSet(name, other)) {
-                throw DataException.in(
-                        file.file(),
-                        "the network lacks delays or places of " + ErrorWording.list(List.copyOf(leftOut), 5)
-                                + ", without which no path joins '" + ErrorWording.excerpt(other) + "' and '"
-                                + ErrorWording.excerpt(name)
-                                + "'; add them, set 'network.latency.coverage: 0' to keep nodes with"
-                                + " few delays, or set 'assign: " + NameMatch.BY_NAME
-                                + "' to study the remaining parts");
-            }
-        }
+    /** Returns whether a node is skipped, but still joins its neighbours. */
+    boolean isJunction(String name) {
+        return skips(name) && match.isJunction(known(name));
     }
 
     /** Returns the peers that an end stands for, which may be none if its node has no peer. */

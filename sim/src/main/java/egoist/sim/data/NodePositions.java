@@ -1,7 +1,5 @@
-package egoist.sim.data.format;
+package egoist.sim.data;
 
-import egoist.sim.data.Amount;
-import egoist.sim.data.Topology;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -11,13 +9,13 @@ import java.util.stream.Stream;
  * coordinates for drawing. On a map, x is the longitude and y the latitude. If the values look like an arbitrary
  * drawing layout rather than degrees, they are not used.
  */
-final class NodePositions {
-    static final String ATTRIBUTE = "pos";
+public final class NodePositions {
+    public static final String ATTRIBUTE = "pos";
 
     private final Map<Integer, double[]> byRow = new TreeMap<>();
 
     /** @param text two numbers with a comma between them, perhaps in parentheses; anything else is no position */
-    void add(int row, String text) {
+    public void add(int row, String text) {
         double[] numbers = Stream.of(text.replaceAll("[()]", "").split(",", -1))
                 .mapToDouble(number -> Amount.of(number).number())
                 .toArray();
@@ -33,7 +31,7 @@ final class NodePositions {
      * @return a text to append to an error message, which says why the positions were not used; empty if they were, or
      *     there are none
      */
-    String locate(Topology topology) {
+    public String locate(Topology topology) {
         if (byRow.isEmpty()) {
             return "";
         }

@@ -1,0 +1,138 @@
+package egoist.sim.data.format;
+
+import egoist.sim.data.DataFile;
+import egoist.sim.input.DataException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds and parses a graph in a JSON file: an object with the nodes and a list of links. NetworkX, D3 and NetJSON write
+ * it at the top, whereas Cytoscape, JSON Graph Format and many maps put it under a key.
+ *
+ * @param nodes the key of the nodes; null if the graph only lists its links
+ * @param links the key of the links
+ */
+record JsonGraph(JsonInput graph, @Nullable String nodes, String links) {
+    /** An outline shows the keys of objects up to this depth. */
+    private static final int MAX_DEPTH = 3;
+
+    /** The attributes in which a graph, or an object around it, states its direction. graphology uses the last. */
+    private static final List<String> DIRECTION =
+            List.of("directed", "graph.directed", "data.directed", "options.type");
+
+    /**
+     * Returns the graph of a file, if it has one.
+     *
+     * @param sheet the keys that lead to the graph or to its links, joined by dots; null to find them
+     * @throws DataException if the file has several, and the setting does not choose
+     */
+    static Optional<JsonGraph> find(DataFile file, @Nullable String sheet) {
+        if (!file.beginning().stripLeading().startsWith("{")) {
+            return Optional.empty();
+        }
+        JsonInput top = new JsonInput(file);
+        List<JsonGraph> all = new ArrayList<>();
+        search(top, top.outline(), all);
+        all.removeIf(found -> sheet != null
+                && !sheet.equals(found.graph.keys())
+                && !sheet.equals(found.graph.at(found.links).keys()));
+        if (all.size() > 1) {
+            throw DataException.choice(
+                    file.path(),
+                    "is JSON with several graphs",
+                    "sheet",
+                    all.stream().map(found -> found.graph.keys()).toList());
+        }
+        return all.stream().findFirst();
+    }
+
+    private static void search(JsonInput input, Object outline, List<JsonGraph> found) {
+        Map<String, Object> members = JsonInput.members(outline);
+        Optional<String> links = Stream.of("links", "edges")
+                .filter(key -> members.get(key) instanceof List<?>)
+                .findFirst();
+        Optional<String> nodes = Stream.of("nodes", "vertices")
+                .filter(key -> members.get(key) instanceof List<?> || members.get(key) instanceof Map<?, ?>)
+                .findFirst();
+        if (links.isPresent()
+                && (nodes.isPresent() || members.containsKey("directed"))
+                && JsonInput.elements(input.at(links.get()).outline()).stream().allMatch(JsonGraph::isLink)) {
+            found.add(new JsonGraph(input, nodes.orElse(null), links.get()));
+        } else if (input.path().size() < MAX_DEPTH) {
+            members.forEach((key, value) -> search(input.at(key), value, found));
+            List<Object> elements = outline instanceof List<?> ? JsonInput.elements(outline) : List.of();
+            IntStream.range(0, elements.size())
+                    .forEach(index -> search(input.at("" + index), elements.get(index), found));
+        }
+    }
+
+    private static boolean isLink(Object link) {
+        return link instanceof Map<?, ?>
+                || (link instanceof List<?> ends
+                        && ends.size() == 2
+                        && ends.stream().allMatch(String.class::isInstance));
+    }
+
+    void parse(GraphTables tables) {
+        tables.directedByDefault = direction();
+        // JSON Graph Format is directed by default, and nothing but these keys tells it from an undirected graph of D3.
+        if (links.equals("edges") && graph.keys().matches("graph|graphs\\.\\d+")) {
+            tables.doubt = "has no key 'directed', without which a graph under the key 'graph' may be directed or not";
+        }
+        if (nodes != null) {
+            boolean keyed = graph.at(nodes).outline() instanceof Map<?, ?>;
+            graph.at(nodes).forEach((key, node) -> {
+                Map<String, String> attributes =
+                        attributes(node instanceof String text ? Map.of(keyed ? "label" : GraphTables.ID, text) : node);
+                if (keyed) {
+                    tables.node(key, attributes);
+                } else {
+                    tables.node(attributes);
+                }
+            });
+        }
+        graph.at(links).forEach((index, link) -> {
+            if (link instanceof List<?> ends && ends.size() == 2) {
+                tables.link(String.valueOf(ends.get(0)), String.valueOf(ends.get(1)), Map.of(), null);
+            } else {
+                tables.link(attributes(link), null);
+            }
+        });
+    }
+
+    /** Returns what the graph says about its direction, or else the nearest object around it. */
+    private @Nullable Boolean direction() {
+        for (int depth = graph.path().size(); depth >= 0; depth--) {
+            Map<String, String> stated =
+                    JsonTables.flat(new JsonInput(graph.file(), graph.path().subList(0, depth)).outline());
+            for (String key : DIRECTION) {
+                // In a mixed graph, the undirected links say so themselves.
+                String value = stated.getOrDefault(key, "")
+                        .replaceFirst("^(directed|mixed)$", "true")
+                        .replaceFirst("^undirected$", "false");
+                Boolean directed = GraphTables.truth(value);
+                if (directed != null) {
+                    return directed;
+                }
+            }
+        }
+        return null;
+    }
+
+    /** A list of plain values is one attribute, because NetworkX writes positions and the ids of a grid as lists. */
+    private static Map<String, String> attributes(Object record) {
+        Map<String, String> attributes = JsonTables.flat(record);
+        JsonInput.members(record).forEach((key, value) -> {
+            if (value instanceof List<?> list && list.stream().allMatch(String.class::isInstance)) {
+                attributes.put(key, list.stream().map(String::valueOf).collect(Collectors.joining(", ", "(", ")")));
+            }
+        });
+        return attributes;
+    }
+}
