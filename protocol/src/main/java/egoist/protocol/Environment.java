@@ -151,7 +151,7 @@ public interface Environment {
 
     /**
      * Returns the time since a member last started, or {@link Long#MAX_VALUE} if that is unknown. Only a peer with a partial view
-     * asks, because its messages do not show a restart.
+     * asks, because its messages do not show a restart. It also reports its own uptime to others.
      */
     default long uptimeMicros(int member) {
         return Long.MAX_VALUE;

@@ -12,6 +12,7 @@ TALKS = False
 
 LEAN = {"sample": 5, "link_counts": True, "weights": True, "in_links": True, "partner_costs": True, "firsts": 20, "time": True}
 LEAN |= {"link_ages": True, "known_for": True, "keys": True, "groups": True, "silence": True, "review": True}
+LEAN |= {"landmarks": 8, "uptime": True}
 ALL = LEAN | {"costs": True, "nearest": 1, "view": 6, "foremost": 2, "links": True, "deliveries": 20}
 ATTRIBUTES = ("self", "k", "members", "current", "candidates", "room", *ALL)
 

@@ -14,6 +14,8 @@ from typing import Any
 # Seconds without a speed-up: until a silent partner is dropped, and until an announcement has replaced the last one.
 CRASH_LAG = 30.0
 ANNOUNCEMENT_LAG = 35.0
+# With full views, a peer reports the time of its first announcement as its start.
+FIRST_ANNOUNCEMENT = 15.0
 UNKNOWN_COST = 2**26 - 1
 # A link's last pings, and the retransmissions per packet if none, or two to all of them are lost.
 LOSS_WINDOW = 8
@@ -157,6 +159,32 @@ def known_for(call: Call, truth: Truth) -> None:
     assert not truth.game or set(known.values()) == {call.told["time"]}
 
 
+def uptime(call: Call, truth: Truth) -> None:
+    told = call.values("uptime")
+    if truth.game:
+        assert set(told) >= set(call.peers("members")) and set(told.values()) == {call.told["time"]}
+        return
+    for peer, age in told.items():  # a report may be from before a restart, but then the restart must not have been noticed yet
+        start = call.now - age / truth.speed_up
+        assert any(-truth.trip <= start - joined <= truth.lag(FIRST_ANNOUNCEMENT) for joined, _ in truth.sessions[peer]), peer
+        assert truth.kind == "partial" or start >= truth.noticed_start(peer, call.joined, call.now) - truth.trip, peer
+    if call.told["call"] == "choose" and truth.kind == "partial" and not truth.talks:
+        assert set(told) >= set(call.peers("candidates")) - {*call.peers("current"), *(call.peers("view") if "view" in call.told else [])} | {call.me}
+
+
+def landmarks(call: Call, truth: Truth) -> None:
+    """No path is shorter than the direct link to one and the same peer. LandmarksInputTest checks the exact paths."""
+    told = call.values("landmarks")
+    assert set(told) == {call.me, *call.peers("candidates"), *call.values("link_ages")}
+    columns = [dict(zip(told, column, strict=True)) for column in zip(*told.values(), strict=True)]
+    assert len(columns) <= 8
+    slack = 50_000 if truth.kind == "live" else 3_000
+    for column in columns:
+        assert min(column.values()) < UNKNOWN_COST
+        direct = ({peer: 1000 * truth.history.cost(peer, mark, 0) if peer != mark else 0 for peer in column} for mark in range(len(truth.history.peers)))
+        assert any(all(column[peer] >= least[peer] - slack for peer in column) for least in direct), column
+
+
 def partner_costs(call: Call, truth: Truth) -> None:
     assert all(truth.has_cost(call.me, peer, cost, call.start, call.end) for peer, cost in call.values("partner_costs").items())
 
@@ -263,7 +291,7 @@ def letters(call: Call, truth: Truth) -> None:
 # The row of each input, and the attribute whose presence shows that a call was told it.
 ROWS: dict[str, tuple[Callable[[Call, Truth], None], str]] = {
     **{row.__name__: (row, row.__name__) for row in (keys, time, groups, in_links, link_ages, known_for, partner_costs, costs, nearest)},
-    **{row.__name__: (row, row.__name__) for row in (view, links, link_counts, weights, deliveries, firsts, silence)},
+    **{row.__name__: (row, row.__name__) for row in (view, links, link_counts, weights, deliveries, firsts, silence, uptime, landmarks)},
     "sample": (sample, "costs"),
     "foremost": (view, "view"),
     "review": (review, "closed"),

@@ -122,7 +122,14 @@ final class DeclaredInputs {
             case TIME -> name(input).put(observed.nowMicros());
             case LINK_AGES -> pairs(input, observed.partners(), observed::linkAgeMicros);
             case KNOWN_FOR -> pairs(input, members, observed::knownForMicros);
-
+            case UPTIME ->
+                pairs(
+                        input,
+                        Arrays.stream(withPartners(members))
+                                .filter(peer -> observed.uptimeMicros(peer) >= 0)
+                                .toArray(),
+                        observed::uptimeMicros);
+            case LANDMARKS -> putLandmarks(observed.landmarks());
             case KEYS -> pairs(input, withPartners(members), peer -> observed.key(peer) & MeasureScript.EXACT_BITS);
             case GROUPS ->
                 name(input)
@@ -155,6 +162,18 @@ final class DeclaredInputs {
                     .put(",")
                     .put(values.applyAsLong(peers[i]))
                     .put("]");
+        }
+        line.put("]");
+    }
+
+    private void putLandmarks(Map<Integer, long[]> distances) {
+        name(Input.LANDMARKS).put("[");
+        String opening = "[";
+        for (Map.Entry<Integer, long[]> each : distances.entrySet()) {
+            int[] costs =
+                    Arrays.stream(each.getValue()).mapToInt(Math::toIntExact).toArray();
+            line.put(opening).put(each.getKey()).put(",").put(costs).put("]");
+            opening = ",[";
         }
         line.put("]");
     }

@@ -1,6 +1,7 @@
 package egoist.protocol.fullview;
 
 import egoist.protocol.Environment;
+import egoist.protocol.message.Announcement;
 import egoist.protocol.overlay.LinkStateDatabase;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Envelope;
@@ -39,6 +40,7 @@ final class OwnFacts {
     private final LinkHandshakes handshakes;
     private boolean read;
     private boolean countsLinks;
+    private boolean readsUptime;
     private boolean choosesInSilence;
     private boolean talks;
 
@@ -67,6 +69,7 @@ final class OwnFacts {
         WiringPolicy own = context.ownPolicy();
         read = LinkFacts.areReadBy(own, context.degree()) || context.inputsMayChange();
         countsLinks = DeclaredPolicy.readsLinkCounts(own, context.degree()) || context.inputsMayChange();
+        readsUptime = own.reads(context.degree()).has(Reads.Input.UPTIME) || context.inputsMayChange();
         talks = context.talks();
         choosesInSilence = own.reads(context.degree()).has(Reads.Input.SILENCE) || talks;
     }
@@ -173,7 +176,16 @@ final class OwnFacts {
         Arrays.setAll(
                 known,
                 i -> new LinkFacts.Member(
-                        members[i], context.config().ring().place(members[i]), membership.knownSince(members[i])));
+                        members[i],
+                        context.config().ring().place(members[i]),
+                        membership.knownSince(members[i]),
+                        uptimeMicros(members[i], now)));
         return new LinkFacts(now, handshakes.room(), linked.values().toArray(LinkFacts.Partner[]::new), known);
+    }
+
+    /** An announcement's epoch reports the start. A clock that is ahead of this peer's must not give a negative time. */
+    private long uptimeMicros(int member, long now) {
+        Announcement last = readsUptime ? database.live(member) : null;
+        return last == null ? LinkFacts.UNREPORTED : Math.max(0, now - OwnLinks.startMicros(last));
     }
 }

@@ -215,6 +215,11 @@ final class OwnLinks {
         }
     }
 
+    /** Returns when the origin of an announcement started, on that peer's clock. */
+    static long startMicros(Announcement announcement) {
+        return announcement.epoch() >>> EPOCH_RANDOM_BITS;
+    }
+
     private long epoch() {
         if (epoch < 0) {
             long randomBits = random.nextLong(1L << EPOCH_RANDOM_BITS);

@@ -259,6 +259,16 @@ public final class LandmarkVectors {
         return distance == Lanes.FAR ? -1 : distance;
     }
 
+    /** Returns a peer's distances in the unit of the links' lengths, with {@code far} for a landmark that is out of range. */
+    public long[] lengths(int peer, long far) {
+        long[] lengths = new long[landmarks];
+        for (int landmark = 0; landmark < landmarks; landmark++) {
+            long distance = distance(peer, landmark);
+            lengths[landmark] = distance < 0 ? far : Math.min(far, (distance << SCALE_BITS) / scale);
+        }
+        return lengths;
+    }
+
     /** Reads one word from each cache line of a peer's vector, if it has the default size. */
     public long prefetch(int peer) {
         int at = peer * words;

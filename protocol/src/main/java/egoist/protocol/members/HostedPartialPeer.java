@@ -57,6 +57,8 @@ final class HostedPartialPeer {
     private final Set<Integer> oldLinks = new TreeSet<>();
     private long oldLinksUntilMicros;
     private boolean takingOver;
+
+    private final long startMicros;
     private PeerConfig config;
     private LinkDialler dialler;
     private PartialPeer peer;
@@ -71,6 +73,7 @@ final class HostedPartialPeer {
         this.self = self;
         this.list = list;
         this.config = self.config;
+        this.startMicros = self.now();
         this.dialler = new LinkDialler(self, config.degree());
         this.peer = newPeer(config, new Outputs());
     }
@@ -253,6 +256,11 @@ final class HostedPartialPeer {
 
     /** Receives the peer's outputs. */
     private class Outputs implements Environment {
+        @Override
+        public long uptimeMicros(int member) {
+            return member == self.id ? self.now() - startMicros : Environment.super.uptimeMicros(member);
+        }
+
         @Override
         public void send(int to, Message message) {
             if (to == Bootstrap.ID) {

@@ -78,11 +78,20 @@ public final class ViewCodec {
         } else if (message instanceof Survey survey) {
             out.number(Tag.SURVEY.ordinal()).number(survey.sentMicros());
             write(survey.nearest(), out.number(survey.wanted()));
+            if ((survey.wanted() & Survey.VECTOR) != 0) {
+                out.fixed(survey.digest(), Integer.BYTES);
+            }
         } else if (message instanceof SurveyReply reply) {
             out.number(Tag.SURVEY_REPLY.ordinal()).number(reply.sentMicros()).number(reply.wanted());
             out.number(reply.links()).flag(reply.room()).flag(reply.descends());
             write(reply.partners(), out);
             write(reply.nearest(), out.integers(reply.costs()));
+            if ((reply.wanted() & Survey.VECTOR) != 0) {
+                write(reply.vector(), out);
+            }
+            if ((reply.wanted() & Survey.UPTIME) != 0) {
+                out.number(reply.uptimeMillis());
+            }
         } else if (message instanceof BriefSurvey survey) {
             out.number(Tag.BRIEF_SURVEY.ordinal()).number(survey.sentMicros());
             out.number(survey.wanted()).fixed(survey.digest(), Integer.BYTES);
@@ -149,7 +158,7 @@ public final class ViewCodec {
                         in.flag(),
                         in.numbers(() -> Shuffle.entry(names.read(in)) | in.fixed(1)),
                         in.fixed(Long.BYTES));
-            case SURVEY -> new Survey(in.micros(), in.integer(0, MAX_WANTED), ids(in));
+            case SURVEY -> readSurvey(in);
             case SURVEY_REPLY -> readReply(in);
             case BRIEF_SURVEY -> new BriefSurvey(in.micros(), in.integer(0, MAX_WANTED), (int) in.fixed(Integer.BYTES));
             case BRIEF_REPLY ->
@@ -171,16 +180,27 @@ public final class ViewCodec {
         return peers;
     }
 
+    private Survey readSurvey(WireReader in) {
+        long sentMicros = in.micros();
+        int wanted = in.integer(0, MAX_WANTED);
+        return new Survey(
+                sentMicros, wanted, ids(in), (wanted & Survey.VECTOR) == 0 ? 0 : (int) in.fixed(Integer.BYTES));
+    }
+
     private SurveyReply readReply(WireReader in) {
+        long sentMicros = in.micros();
+        int wanted = in.integer(0, MAX_WANTED);
         SurveyReply reply = new SurveyReply(
-                in.micros(),
-                in.integer(0, MAX_WANTED),
+                sentMicros,
+                wanted,
                 in.integer(0, names.mostLinks()),
                 in.flag(),
                 in.flag(),
                 ids(in),
                 in.integers(PathAlgebra.NO_LINK, PathAlgebra.MAX_LINK_COST),
-                ids(in));
+                ids(in),
+                (wanted & Survey.VECTOR) != 0 && in.flag() ? readPacked(in) : null,
+                (wanted & Survey.UPTIME) == 0 ? 0 : in.number(0, SurveyReply.MAX_UPTIME_MILLIS));
         int both = Survey.PARTNERS | Survey.COSTS;
         boolean paired = reply.costs().length == reply.partners().length;
         WireReader.require(paired || (reply.costs().length == 0 && (reply.wanted() & both) != both), "list of costs");

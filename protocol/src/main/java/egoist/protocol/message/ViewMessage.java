@@ -51,7 +51,7 @@ public sealed interface ViewMessage extends Message
                     .toArray();
             return new Shuffle(m.wanted, m.listed, entries, m.roots);
         } else if (this instanceof Survey m) {
-            return new Survey(m.sentMicros, m.wanted, only(m.nearest, kept));
+            return new Survey(m.sentMicros, m.wanted, only(m.nearest, kept), m.digest);
         } else if (this instanceof SurveyReply m) {
             int[] costs = IntStream.range(0, m.costs.length)
                     .filter(i -> kept.test(m.partners[i]))
@@ -65,7 +65,9 @@ public sealed interface ViewMessage extends Message
                     m.descends,
                     only(m.partners, kept),
                     costs,
-                    only(m.nearest, kept));
+                    only(m.nearest, kept),
+                    m.vector,
+                    m.uptimeMillis);
         } else if (this instanceof BriefReply m) {
             return new BriefReply(
                     m.sentMicros, m.wanted, m.links, m.room, m.descends, only(m.partners, kept), m.vector);
@@ -78,7 +80,17 @@ public sealed interface ViewMessage extends Message
         if (this instanceof Shuffle m) {
             return new Shuffle(m.wanted, false, m.entries, m.roots);
         } else if (this instanceof SurveyReply m) {
-            return new SurveyReply(m.sentMicros, m.wanted, m.links, false, m.descends, m.partners, m.costs, m.nearest);
+            return new SurveyReply(
+                    m.sentMicros,
+                    m.wanted,
+                    m.links,
+                    false,
+                    m.descends,
+                    m.partners,
+                    m.costs,
+                    m.nearest,
+                    m.vector,
+                    m.uptimeMillis);
         } else if (this instanceof BriefReply m) {
             return new BriefReply(m.sentMicros, m.wanted, m.links, false, m.descends, m.partners, m.vector);
         }
@@ -92,7 +104,7 @@ public sealed interface ViewMessage extends Message
     /** Returns a survey or its reply with another time of sending, and any other message as it is. */
     default ViewMessage retimed(LongUnaryOperator time) {
         if (this instanceof Survey m) {
-            return new Survey(time.applyAsLong(m.sentMicros), m.wanted, m.nearest);
+            return new Survey(time.applyAsLong(m.sentMicros), m.wanted, m.nearest, m.digest);
         } else if (this instanceof BriefSurvey m) {
             return new BriefSurvey(time.applyAsLong(m.sentMicros), m.wanted, m.digest);
         } else if (this instanceof SurveyReply m) {
@@ -104,7 +116,9 @@ public sealed interface ViewMessage extends Message
                     m.descends,
                     m.partners,
                     m.costs,
-                    m.nearest);
+                    m.nearest,
+                    m.vector,
+                    m.uptimeMillis);
         } else if (this instanceof BriefReply m) {
             return new BriefReply(
                     time.applyAsLong(m.sentMicros), m.wanted, m.links, m.room, m.descends, m.partners, m.vector);
@@ -154,18 +168,31 @@ public sealed interface ViewMessage extends Message
      *
      * @param wanted the optional parts of the reply, as a sum of the constants of this class
      * @param nearest the nearest peers that the sender has found, if it offers them in exchange for the receiver's
+     * @param digest as in a {@link BriefSurvey}
      */
-    record Survey(long sentMicros, int wanted, int[] nearest) implements ViewMessage {
+    record Survey(long sentMicros, int wanted, int[] nearest, int digest) implements ViewMessage {
         /** Requests the receiver's neighbours. */
         public static final int PARTNERS = 1;
         /** Requests the costs of the links to those neighbours. */
         public static final int COSTS = 2;
+        /** Requests the receiver's distances to the landmarks. */
+        public static final int VECTOR = 4;
         /** Requests the nearest peers that the receiver has found. */
         public static final int NEAREST = 8;
+        /** Requests the time since the receiver's last start. */
+        public static final int UPTIME = 16;
+
+        /** Creates a survey that does not request the vector. */
+        public Survey(long sentMicros, int wanted, int[] nearest) {
+            this(sentMicros, wanted, nearest, 0);
+        }
 
         @Override
         public int wireBytes() {
-            return WireSize.PROBE_DATAGRAM + 1 + PEER_BYTES * nearest.length;
+            return WireSize.PROBE_DATAGRAM
+                    + 1
+                    + PEER_BYTES * nearest.length
+                    + ((wanted & VECTOR) == 0 ? 0 : Integer.BYTES);
         }
 
         @Override
@@ -187,6 +214,8 @@ public sealed interface ViewMessage extends Message
      * @param links the number of peers that the sender can send to
      * @param room whether the sender would accept a link
      * @param descends whether the sender has a link to a lower peer other than the receiver
+     * @param vector null if it was not requested, or the sender keeps none
+     * @param uptimeMillis the time since the sender's last start; 0 if it was not requested
      */
     record SurveyReply(
             long sentMicros,
@@ -196,14 +225,23 @@ public sealed interface ViewMessage extends Message
             boolean descends,
             int[] partners,
             int[] costs,
-            int[] nearest)
+            int[] nearest,
+            @Nullable PackedVector vector,
+            long uptimeMillis)
             implements ViewMessage {
         /** The request, the flags, the number of links, and the tags and lengths of the lists. */
         private static final int FIXED_BYTES = 1 + 1 + 2 + 3 * 3;
 
+        /** An uptime has at most 42 bits, which are 139 years, and takes a byte for each seven. */
+        public static final long MAX_UPTIME_MILLIS = (1L << 42) - 1;
+
+        private static final int UPTIME_BYTES = 6;
+
         @Override
         public int wireBytes() {
-            return WireSize.PROBE_DATAGRAM + FIXED_BYTES + PEER_BYTES * namedPeers();
+            int reports =
+                    (vector == null ? 0 : vector.wireBytes()) + ((wanted & Survey.UPTIME) == 0 ? 0 : UPTIME_BYTES);
+            return WireSize.PROBE_DATAGRAM + FIXED_BYTES + PEER_BYTES * namedPeers() + reports;
         }
 
         @Override

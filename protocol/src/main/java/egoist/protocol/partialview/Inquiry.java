@@ -1,6 +1,5 @@
 package egoist.protocol.partialview;
 
-import egoist.protocol.message.ViewMessage.BriefReply;
 import egoist.protocol.message.ViewMessage.BriefSurvey;
 import egoist.protocol.message.ViewMessage.PackedVector;
 import egoist.protocol.message.ViewMessage.Survey;
@@ -36,7 +35,7 @@ final class Inquiry {
 
     private int[] costs = new int[INITIAL_SLOTS];
     private @Nullable SurveyReply[] replies = new SurveyReply[INITIAL_SLOTS];
-    /** The vectors of brief replies stay packed, because a search holds hundreds of them. */
+    /** The vectors of replies stay packed, because a search holds hundreds of them. */
     private @Nullable PackedVector[] vectors = new PackedVector[INITIAL_SLOTS];
     /** An open-addressing table of slots plus one. A search looks up hundreds of peers. */
     private char[] index = new char[2 * INITIAL_SLOTS];
@@ -45,7 +44,7 @@ final class Inquiry {
     private int awaited;
     /** The first slot that the current round has added. */
     private int roundStart;
-    /** The landmarks that replies to brief surveys need not name, and their digest. */
+    /** The landmarks that replies need not name, and their digest. */
     private long[] known = PartialPeerContext.NO_ENTRIES;
 
     private int digest;
@@ -109,7 +108,7 @@ final class Inquiry {
         }
     }
 
-    /** Lets later brief surveys say that this peer knows the landmarks of a vector. */
+    /** Lets later surveys say that this peer knows the landmarks of a vector. */
     void expect(long[] vector) {
         if (vector != known) {
             known = vector;
@@ -125,13 +124,13 @@ final class Inquiry {
         send(slot, 0, PartialPeerContext.NO_PEERS);
     }
 
-    /** Returns the vector of a brief reply with its landmarks, or null if it has none. */
+    /** Returns the vector of a reply with its landmarks, or null if it has none. */
     @Nullable
-    PackedVector named(BriefReply brief) {
-        return brief.vector() == null ? null : PackedVectors.named(brief.vector(), known, digest);
+    PackedVector named(@Nullable PackedVector received) {
+        return received == null ? null : PackedVectors.named(received, known, digest);
     }
 
-    /** Returns the last vector that a brief reply has brought for a slot. It is empty if there is none. */
+    /** Returns the last vector that a reply has brought for a slot. It is empty if there is none. */
     PackedVector vector(int slot) {
         PackedVector vector = slot < 0 ? null : vectors[slot];
         return vector == null ? PackedVectors.EMPTY : vector;
@@ -171,13 +170,15 @@ final class Inquiry {
         boolean brief = (parts & BRIEF) != 0 || (parts == 0 && self.budget != null);
         self.send(
                 peers[slot],
-                brief ? new BriefSurvey(self.now(), parts, digest) : new Survey(self.now(), parts, offered));
+                brief
+                        ? new BriefSurvey(self.now(), parts, digest)
+                        : new Survey(self.now(), parts, offered, (parts & Survey.VECTOR) == 0 ? 0 : digest));
     }
 
     /**
      * Stores a reply, and returns whether it completes the round.
      *
-     * @param vector the {@link #named} vector of a brief reply
+     * @param vector the {@link #named} vector of the reply
      */
     boolean onReply(int from, SurveyReply reply, @Nullable PackedVector vector, int cost) {
         int slot = slot(from);

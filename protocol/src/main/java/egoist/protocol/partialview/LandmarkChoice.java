@@ -7,7 +7,7 @@ import java.util.Arrays;
 
 /**
  * Chooses the reference peers (<em>landmarks</em>) by which a peer rates possible neighbours during one search of the
- * policy {@code bounded-best-response}. A peer's <em>vector</em> holds its distances to the landmarks, but different
+ * policy {@code bounded-best-response}, or of a policy that reads the input {@code landmarks}. A peer's <em>vector</em> holds its distances to the landmarks, but different
  * vectors may have different landmarks. This class therefore picks one vector as the <em>reference</em>, and only its
  * landmarks count.
  *
@@ -39,6 +39,12 @@ final class LandmarkChoice {
 
     int generation() {
         return generation;
+    }
+
+    /** Returns whether a reply has shown a newer generation or another root than those of a peer's own vector. */
+    boolean outdates(DistanceVector own) {
+        return own.frozenGeneration() < generation
+                || hash(DistanceVector.height(own.frozen())) != hash(DistanceVector.height(reference));
     }
 
     /** Returns whether enough peers send vectors to decide by them. */

@@ -3,6 +3,7 @@ package egoist.protocol.partialview;
 import static egoist.protocol.metric.PathAlgebra.NO_LINK;
 import static egoist.protocol.policy.ProblemBuilder.union;
 
+import egoist.protocol.message.ViewMessage.Survey;
 import egoist.protocol.message.ViewMessage.SurveyReply;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
@@ -53,12 +54,16 @@ final class LocalProblems {
     private final LocalIds ids;
     private final @Nullable LocalFacts facts;
     private final boolean countsLinks;
+    private final boolean needsUptime;
 
     /** Null unless the policy talks. */
     final @Nullable Talker talker;
 
     /** Null unless the driver runs the policy's rule for in-links. */
     final @Nullable PendingScreens screens;
+
+    /** Null unless the policy reads the input {@code landmarks}. */
+    final @Nullable SurveyedVectors vectors;
 
     private Memory memory = Memory.NONE;
 
@@ -71,7 +76,9 @@ final class LocalProblems {
             NearestPeers nearest,
             ArrivalLog arrivals,
             @Nullable LocalFacts facts,
+            @Nullable SurveyedVectors vectors,
             Workspace workspace) {
+        this.vectors = vectors;
         this.facts = facts;
         this.screens = self.environment.runsEveryPolicy() ? new PendingScreens(self) : null;
         this.talker = self.talks ? new Talker(self, table, facts, workspace.globalIds, screens) : null;
@@ -81,6 +88,7 @@ final class LocalProblems {
         this.arrivals = arrivals;
         this.ids = new LocalIds(self.id);
         this.countsLinks = DeclaredPolicy.readsLinkCounts(self.policy(), self.config.degree());
+        this.needsUptime = self.policy().reads(self.config.degree()).has(Input.UPTIME);
     }
 
     /**
@@ -113,7 +121,8 @@ final class LocalProblems {
             weights[member] = 1;
         }
         Observations observed = observed(policy.reads(degree), needs, known)
-                .withLinkCounts(countsLinks ? linkCounts(known, inquiry) : null);
+                .withLinkCounts(countsLinks ? linkCounts(known, inquiry) : null)
+                .withLandmarks(vectors == null ? null : vectors.distances(inquiry, ids.peersWith()));
         WiringProblem problem = new ProblemBuilder(0, degree, PathAlgebra.ADDITIVE, members)
                 .costs(overlay, costs)
                 .weights(weights)
@@ -156,6 +165,13 @@ final class LocalProblems {
         int[] peers = decision.links().toArray();
         Arrays.setAll(peers, i -> ids.peer(peers[i]));
         return Wiring.of(peers);
+    }
+
+    /** Notes the uptime in a reply, if it has one. */
+    void reported(int from, SurveyReply reply) {
+        if (facts != null && needsUptime && (reply.wanted() & Survey.UPTIME) != 0) {
+            facts.reported(from, 1_000 * reply.uptimeMillis());
+        }
     }
 
     /** The overlay of a problem shortens the rows of hubs, and cannot show that a peer has not replied. */

@@ -3,6 +3,7 @@ package egoist.protocol.partialview;
 import egoist.protocol.Environment;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.message.Message;
+import egoist.protocol.message.ViewMessage.SurveyReply;
 import egoist.protocol.metric.LinkSample;
 import egoist.protocol.policy.LandmarkRule;
 import egoist.protocol.policy.PolicyHooks;
@@ -86,6 +87,11 @@ final class PartialPeerContext {
 
     long now() {
         return environment.nowMicros();
+    }
+
+    /** Returns the time since this peer's process started. A real node keeps it when a new policy needs a new peer. */
+    long uptimeMicros() {
+        return Math.min(1_000 * SurveyReply.MAX_UPTIME_MILLIS, environment.uptimeMicros(id));
     }
 
     /** Returns the link cost that the reply to a request measures. */

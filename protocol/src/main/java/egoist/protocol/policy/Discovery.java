@@ -32,7 +32,7 @@ public record Discovery(
         int kept = reads.has(Input.VIEW)
                 ? Math.max(reads.count(Input.VIEW), degree)
                 : close > 0 ? close + EXTRA_KEPT : reads.has(Input.COSTS) || all ? degree + EXTRA_KEPT : 0;
-        boolean measures = kept > 0 || reads.hasAny(Input.SAMPLE, Input.LINK_COUNTS);
+        boolean measures = kept > 0 || reads.hasAny(Input.SAMPLE, Input.LINK_COUNTS, Input.UPTIME);
         return new Discovery(
                 measures,
                 all ? Math.max(SAMPLED, 2 * degree) : measures ? reads.count(Input.SAMPLE) : 0,

@@ -38,6 +38,10 @@ public record InputTraits(Source source, Format format) {
         SPARSE_PAIRS,
         /** Pairs of a peer and a time. */
         TIME_PAIRS,
+        /** Pairs of a peer and a time, which omit a member that has not reported it. */
+        SPARSE_TIME_PAIRS,
+        /** Pairs of a peer and a list of costs. */
+        VECTORS,
         /** Pairs of a partner and a time for each message. */
         ARRIVALS,
         /** The rows of the overlay that have changed. */
@@ -56,6 +60,8 @@ public record InputTraits(Source source, Format format) {
             case PARTNER_COSTS, KEYS, GROUPS -> new InputTraits(Source.OWN, Format.PAIRS);
             case TIME -> new InputTraits(Source.OWN, Format.MICROS);
             case LINK_AGES, KNOWN_FOR -> new InputTraits(Source.OWN, Format.TIME_PAIRS);
+            case UPTIME -> new InputTraits(Source.OWN, Format.SPARSE_TIME_PAIRS);
+            case LANDMARKS -> new InputTraits(Source.SEARCH, Format.VECTORS);
             case DELIVERIES -> new InputTraits(Source.MESSAGES, Format.ARRIVALS);
             case FIRSTS -> new InputTraits(Source.MESSAGES, Format.PAIRS);
             case SILENCE -> new InputTraits(Source.MESSAGES, Format.FLAG);

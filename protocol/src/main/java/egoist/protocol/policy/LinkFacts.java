@@ -13,9 +13,12 @@ import org.jspecify.annotations.Nullable;
  * it.
  *
  * @param room the number of further incoming links that the peer accepts
- * @param members ascending by id; null if the ids are global, and the peer has known all members since time 0
+ * @param members ascending by id; null if the ids are global, and all members have been running and known since time 0
  */
 public record LinkFacts(long nowMicros, int room, Partner[] partners, Member @Nullable [] members) {
+    /** The uptime of a member that has not reported it. */
+    public static final long UNREPORTED = -1;
+
     /** Built-in policies read their in-links from the overlay; see {@code DeclaredPolicy.reads}. */
     private static final Input[] INPUTS = InputTraits.from(InputTraits.Source.OWN)
             .filter(input -> input != Input.IN_LINKS)
@@ -28,8 +31,9 @@ public record LinkFacts(long nowMicros, int room, Partner[] partners, Member @Nu
      *
      * @param key its global number
      * @param sinceMicros when the peer learned of it
+     * @param uptimeMicros how long it has been running according to its last report, or {@link #UNREPORTED}
      */
-    public record Member(int peer, long key, long sinceMicros) {}
+    public record Member(int peer, long key, long sinceMicros, long uptimeMicros) {}
 
     /**
      * The links with one peer.
@@ -73,12 +77,16 @@ public record LinkFacts(long nowMicros, int room, Partner[] partners, Member @Nu
         return nowMicros - member(member).sinceMicros;
     }
 
+    long uptimeMicros(int member) {
+        return member(member).uptimeMicros;
+    }
+
     long key(int member) {
         return member(member).key;
     }
 
     private Member member(int peer) {
-        Member global = new Member(peer, peer, 0);
+        Member global = new Member(peer, peer, 0, nowMicros);
         if (members == null) {
             return global;
         }
@@ -97,7 +105,8 @@ public record LinkFacts(long nowMicros, int room, Partner[] partners, Member @Nu
         Member[] known = members == null
                 ? null
                 : Arrays.stream(members)
-                        .map(each -> new Member(ids.applyAsInt(each.peer), each.key, each.sinceMicros))
+                        .map(each ->
+                                new Member(ids.applyAsInt(each.peer), each.key, each.sinceMicros, each.uptimeMicros))
                         .sorted(BY_ID)
                         .toArray(Member[]::new);
         return new LinkFacts(nowMicros, room, moved, known);

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param firsts how many messages each neighbour delivered first, if the simulator has computed that for all peers at
  *     once
  * @param linkCounts by id, the number of links that a member has reported, or -1; null if the overlay has all links
+ * @param landmarks null if the distances to the landmarks are to be computed from the overlay
  * @param access null if the policy may read everything
  * @param call null unless the policy exchanges its own messages with other peers
  * @param outbox null except during a call of a policy in Java
@@ -29,6 +30,7 @@ public record Observations(
         int @Nullable [] view,
         @Nullable Firsts firsts,
         int @Nullable [] linkCounts,
+        @Nullable LandmarkDistances landmarks,
         @Nullable Access access,
         @Nullable Call call,
         @Nullable PolicyOutbox outbox)
@@ -55,48 +57,52 @@ public record Observations(
     public static Observations of(Memory memory) {
         return memory instanceof Observations all
                 ? all
-                : new Observations(memory, null, null, null, null, null, null, null, null);
+                : new Observations(memory, null, null, null, null, null, null, null, null, null);
     }
 
     /** Returns the observations of a call of a talking policy, which has the given memory of its own. */
     public static Observations ofCall(Memory own, @Nullable LinkFacts facts, Call call) {
-        return new Observations(own, facts, null, null, null, null, null, call, null);
+        return new Observations(own, facts, null, null, null, null, null, null, call, null);
     }
 
     public Observations withOwn(Memory other) {
-        return new Observations(other, facts, arrivals, view, firsts, linkCounts, access, call, outbox);
+        return new Observations(other, facts, arrivals, view, firsts, linkCounts, landmarks, access, call, outbox);
     }
 
     public Observations withFacts(@Nullable LinkFacts other) {
-        return new Observations(own, other, arrivals, view, firsts, linkCounts, access, call, outbox);
+        return new Observations(own, other, arrivals, view, firsts, linkCounts, landmarks, access, call, outbox);
     }
 
     public Observations withArrivals(Arrivals other) {
-        return new Observations(own, facts, other, view, firsts, linkCounts, access, call, outbox);
+        return new Observations(own, facts, other, view, firsts, linkCounts, landmarks, access, call, outbox);
     }
 
     public Observations withView(int[] other) {
-        return new Observations(own, facts, arrivals, other, firsts, linkCounts, access, call, outbox);
+        return new Observations(own, facts, arrivals, other, firsts, linkCounts, landmarks, access, call, outbox);
     }
 
     public Observations withFirsts(@Nullable Firsts other) {
-        return new Observations(own, facts, arrivals, view, other, linkCounts, access, call, outbox);
+        return new Observations(own, facts, arrivals, view, other, linkCounts, landmarks, access, call, outbox);
     }
 
     public Observations withLinkCounts(int @Nullable [] other) {
-        return new Observations(own, facts, arrivals, view, firsts, other, access, call, outbox);
+        return new Observations(own, facts, arrivals, view, firsts, other, landmarks, access, call, outbox);
+    }
+
+    public Observations withLandmarks(@Nullable LandmarkDistances other) {
+        return new Observations(own, facts, arrivals, view, firsts, linkCounts, other, access, call, outbox);
     }
 
     public Observations withAccess(@Nullable Access other) {
-        return new Observations(own, facts, arrivals, view, firsts, linkCounts, other, call, outbox);
+        return new Observations(own, facts, arrivals, view, firsts, linkCounts, landmarks, other, call, outbox);
     }
 
     public Observations withCall(Call other) {
-        return new Observations(own, facts, arrivals, view, firsts, linkCounts, access, other, outbox);
+        return new Observations(own, facts, arrivals, view, firsts, linkCounts, landmarks, access, other, outbox);
     }
 
     public Observations withOutbox(PolicyOutbox other) {
-        return new Observations(own, facts, arrivals, view, firsts, linkCounts, access, call, other);
+        return new Observations(own, facts, arrivals, view, firsts, linkCounts, landmarks, access, call, other);
     }
 
     /** Returns the letter to handle, or null for a regular decision. */
@@ -113,6 +119,7 @@ public record Observations(
                 view == null ? null : to.list(view),
                 firsts,
                 linkCounts == null ? null : to.byId(linkCounts, 0),
+                landmarks == null ? null : landmarks.renumbered(to),
                 access,
                 call == null ? null : call.renumbered(to),
                 null);

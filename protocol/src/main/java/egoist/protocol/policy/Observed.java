@@ -3,6 +3,7 @@ package egoist.protocol.policy;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.policy.Reads.Input;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,41 @@ public final class Observed {
         return all.run().unhurried(facts().knownForMicros(member));
     }
 
+    /**
+     * Returns how long a member has been running since its last start, as it reports that, or -1 if it has not. With partial views, it is
+     * known for the partners and the candidates that have answered.
+     */
+    public long uptimeMicros(int member) {
+        all.require(Input.UPTIME);
+        long uptime = facts().uptimeMicros(member);
+        return uptime == LinkFacts.UNREPORTED ? uptime : all.run().unhurried(uptime);
+    }
+
+    /**
+     * Returns the path costs to the <em>landmarks</em>, a few random members that stand for all destinations. The map has the deciding peer,
+     * its partners and the {@linkplain WiringProblem#linkable candidates}. All its arrays have the same landmarks in the same order, but
+     * those of the next decision may have others. A path that is missing or unknown costs {@link PathAlgebra#MAX_LINK_COST}, and a landmark
+     * that none of these peers reaches is left out, so the arrays may be empty.
+     *
+     * <p>Each call computes the map anew.
+     */
+    public Map<Integer, long[]> landmarks() {
+        all.require(Input.LANDMARKS);
+        LandmarkDistances known = all.landmarks();
+        if (known == null) {
+            known = LandmarkDistances.fromLinkState(
+                    problem.with(all.withAccess(null)),
+                    count(Input.LANDMARKS),
+                    all.run().unhurried(facts().nowMicros()));
+        }
+        return known.among(ProblemBuilder.union(ProblemBuilder.union(problem.linkable(), partners()), problem.self()));
+    }
+
+    private int count(Input input) {
+        Observations.Access access = all.access();
+        return (access == null ? Reads.UNDECLARED : access.reads()).count(input);
+    }
+
     /** Returns the time since the start of a simulation, or since 1970 on a real node. A speed-up does not shorten it, or any age. */
     public long nowMicros() {
         all.require(Input.TIME);
@@ -110,10 +146,7 @@ public final class Observed {
     private Deliveries deliveries(Input input) {
         all.require(input);
         Observations.Access access = all.access();
-        return Deliveries.of(
-                problem,
-                (access == null ? Reads.UNDECLARED : access.reads()).count(input),
-                access != null && access.weighted());
+        return Deliveries.of(problem, count(input), access != null && access.weighted());
     }
 
     /** Returns whether no published message has arrived for this decision to score. */

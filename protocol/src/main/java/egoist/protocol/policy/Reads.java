@@ -16,6 +16,7 @@ import java.util.Locale;
 public final class Reads {
     private static final int ABSENT = -1;
     private static final int MAX_COUNT = 10_000;
+    private static final int MAX_LANDMARKS = 1_024;
 
     /** Stands for a policy without a declaration, which gets all link costs and all links. */
     public static final Reads UNDECLARED = new Reads(new int[0]);
@@ -62,7 +63,11 @@ public final class Reads {
         /** {@link Observed#silence}. The policy then also decides, among all candidates, while no message arrives. */
         SILENCE,
         /** The policy's {@link InLinkRule} is also asked after each of its decisions, with {@link InLinkRule#NO_REQUEST}. */
-        REVIEW;
+        REVIEW,
+        /** {@link Observed#landmarks}, with this many landmarks. It needs an input that selects the candidates, such as {@link #SAMPLE}. */
+        LANDMARKS(64),
+        /** {@link Observed#uptimeMicros}. */
+        UPTIME;
 
         private final int defaultCount;
 
@@ -112,15 +117,17 @@ public final class Reads {
     /**
      * Returns a copy that also has an input, with the given count.
      *
-     * @throws IllegalArgumentException if the input takes no count, or the count is not from 0 to 10,000
+     * @throws IllegalArgumentException if the input takes no count, or the count is not from 0 to 10,000; for landmarks, from 1 to 1,024
      */
     public Reads with(Input input, int count) {
         if (input.defaultCount == 0) {
             throw new RefusalException("'" + input.label() + "' takes no count");
         }
-        if (count < 0 || (count > MAX_COUNT && input != Input.NEAREST)) {
+        int least = input == Input.LANDMARKS ? 1 : 0;
+        int most = input == Input.LANDMARKS ? MAX_LANDMARKS : MAX_COUNT;
+        if (count < least || (count > most && input != Input.NEAREST)) {
             throw new RefusalException(
-                    "the count of '" + input.label() + "' must be 0 to " + MAX_COUNT + ", not " + count);
+                    "the count of '" + input.label() + "' must be " + least + " to " + most + ", not " + count);
         }
         return set(input, count);
     }

@@ -15,7 +15,7 @@
  *       of delays. The simulator and the node use {@code ProblemBuilder} and {@code Renumbering} instead.
  *   <li>Optional inputs: a policy declares them with {@code Reads}, and gets them from {@code Observed} and
  *       {@code Deliveries} (with {@code BlockPaths} and {@code ReversedOverlay}). {@code Observations} carries them,
- *       with {@code LinkFacts}, {@code Arrivals} and {@code RunFacts}. {@code InputTraits} describes each input, and
+ *       with {@code LinkFacts}, {@code Arrivals}, {@code LandmarkDistances} and {@code RunFacts}. {@code InputTraits} describes each input, and
  *       {@code Discovery} lists what a peer must request from others if it knows only a sample of them.
  *   <li>Optional abilities: an {@code InLinkRule} accepts or refuses incoming links, and a {@code TalkingPolicy}
  *       exchanges its own messages with other peers. {@code Call} and {@code Envelope} carry such a message to the

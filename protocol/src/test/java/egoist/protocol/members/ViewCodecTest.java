@@ -97,8 +97,8 @@ class ViewCodecTest {
     @Test
     void theMembersThatTheReceiverDoesNotKnowAreLeftOutWithTheirCosts() {
         ViewCodec receiver = new ViewCodec(new Ids(5));
-        SurveyReply sent =
-                new SurveyReply(1, 3, 3, true, true, new int[] {2, 9, 4}, new int[] {20, 90, 40}, new int[] {7, 1});
+        SurveyReply sent = new SurveyReply(
+                1, 3, 3, true, true, new int[] {2, 9, 4}, new int[] {20, 90, 40}, new int[] {7, 1}, null, 0);
         SurveyReply reply = (SurveyReply) receiver.decode(codec.encode(sent));
         assertArrayEquals(new int[] {2, 4}, reply.partners());
         assertArrayEquals(new int[] {20, 40}, reply.costs());
@@ -116,8 +116,8 @@ class ViewCodecTest {
                 new ListMessage.Offer(Collections.nCopies(Limits.SUMMARY + 1, version)),
                 new ListMessage.Comparison(new int[3], false),
                 new ListMessage.Comparison(new int[512], false),
-                new SurveyReply(1, Survey.COSTS, 1, true, true, NONE, new int[] {5}, NONE),
-                new SurveyReply(1, 0, 100_000, true, true, NONE, NONE, NONE))) {
+                new SurveyReply(1, Survey.COSTS, 1, true, true, NONE, new int[] {5}, NONE, null, 0),
+                new SurveyReply(1, 0, 100_000, true, true, NONE, NONE, NONE, null, 0))) {
             assertThrows(IllegalArgumentException.class, () -> codec.decode(codec.encode(message)));
         }
     }

@@ -36,7 +36,9 @@ public final class RandomMessages {
                 random.nextBoolean(),
                 partners,
                 random.ints(partners.length, 0, 100_000).toArray(),
-                peers());
+                peers(),
+                null,
+                0);
     }
 
     private Message briefReply() {

@@ -136,7 +136,9 @@ final class BoundedEpochs {
         long period = seeds.seed("landmarks", epoch / LandmarkVectors.PERIOD);
         int[] elected = LandmarkVectors.elect(vectors.landmarks(), degrees.length, peer -> peer, period);
         Workers workers = workers();
-        vectors.spread(kept.table(), elected, kept.meanLength(seeds.random("vector-unit")), workers);
+        double meanLength = GameSearchContext.meanLength(
+                costs.network(), degrees.length, costs.nowMicros(), seeds.random("vector-unit"));
+        vectors.spread(kept.table(), elected, meanLength, workers);
         vectors.rank(kept.table(), elected[0], workers);
         return kept;
     }

@@ -65,6 +65,7 @@ final class GameProblems {
     private final BitSet talking = new BitSet();
 
     private final @Nullable GameInLinks inLinks;
+    private final GameLandmarks landmarks;
     private long timersHandled;
 
     /** The scores of the floods in this epoch of a large game, for the peers that read them. */
@@ -103,6 +104,7 @@ final class GameProblems {
         this.memories = new Memory[members.length];
         Arrays.fill(memories, Memory.NONE);
         this.inLinks = GameInLinks.of(policy, degrees, links.wirings(), seen);
+        this.landmarks = new GameLandmarks(policy, degrees, members, links, seen, seeds);
         this.firsts = new Observations.@Nullable
                 Firsts[shortlists != null && PolicyInputs.observesDeliveries(policy) ? members.length : 0];
     }
@@ -122,8 +124,9 @@ final class GameProblems {
         return atStart(peer, 0).withCandidates(accepting).linkable();
     }
 
-    /** Gives the peers what they observe during an epoch of a large game; returns false if stopped. */
-    boolean beginEpoch(int epoch, Wiring[] chosen, BooleanSupplier stopped) {
+    /** Computes what all peers observe throughout an epoch; returns false if stopped. */
+    boolean beginEpoch(int epoch, long nowMicros, Wiring[] chosen, int threads, BooleanSupplier stopped) {
+        landmarks.spread(epoch, nowMicros, threads);
         return firsts.length == 0
                 || new FloodedBlocks(policy, seen.algebra(), weights)
                         .score(links.overlay(), chosen, firsts, degrees, seeds.seed("blocks", epoch), stopped);
@@ -269,7 +272,7 @@ final class GameProblems {
                 firsts.length == 0 ? posed : posed.with(posed.observations().withFirsts(firsts[peer]));
         LinkFacts facts = facts(peer, nowMicros);
         if (facts != null) {
-            problem = problem.with(problem.observations().withFacts(facts));
+            problem = problem.with(problem.observations().withFacts(facts).withLandmarks(landmarks.of(peer)));
         }
         return refusing.isEmpty()
                 ? problem

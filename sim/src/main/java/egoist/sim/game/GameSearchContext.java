@@ -139,12 +139,11 @@ final class GameSearchContext extends TableSearchContext {
     }
 
     /** Estimates the mean length of a direct link. */
-    double meanLength(SplitMix64 random) {
+    static double meanLength(CostTable network, int peers, long nowMicros, SplitMix64 random) {
         long sum = 0;
         int count = 0;
         for (int i = 0; i < SAMPLED_PAIRS; i++) {
-            int length = ping(
-                    network, below(room.length, random.nextInt()), below(room.length, random.nextInt()), nowMicros);
+            int length = ping(network, below(peers, random.nextInt()), below(peers, random.nextInt()), nowMicros);
             if (length != PathAlgebra.NO_LINK) {
                 sum += length;
                 count++;

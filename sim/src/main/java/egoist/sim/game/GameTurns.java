@@ -211,7 +211,7 @@ final class GameTurns {
      * @param joining whether a peer is present only from its turn on
      */
     boolean take(int epoch, long nowMicros, int[] order, boolean joining, BooleanSupplier stopped) {
-        if (!problems.beginEpoch(epoch, chosen, stopped)) {
+        if (!problems.beginEpoch(epoch, nowMicros, chosen, threads.getAsInt(), stopped)) {
             return false;
         }
         IntFunction<TurnsAhead.@Nullable Turn> decide =

@@ -13,7 +13,7 @@
  *       builds the initial links, and {@code GameLinks} holds the current ones. {@code GameProblems} asks a peer's
  *       policy for new links, and {@code GameTurns} applies them. {@code TurnOrder} orders the turns,
  *       {@code LinkLimits} and {@code GameInLinks} handle incoming links, and {@code GameTimers} holds the policies'
- *       timers. {@code GameHistory} detects convergence.
+ *       timers. {@code GameLandmarks} computes the input {@code landmarks}, and {@code GameHistory} detects convergence.
  *   <li>Speed: {@code GamePlan} selects the optimizations, and the estimates of time and memory read it too.
  *       {@code TurnsAhead} computes turns in parallel. {@code FirstLinks}, {@code Shortlists}, {@code FloodedBlocks}
  *       and {@code BoundedEpochs} (with {@code GameSearchContext}) avoid quadratic work in large overlays.

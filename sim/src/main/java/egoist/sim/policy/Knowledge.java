@@ -35,6 +35,9 @@ public enum Knowledge {
         if (reads.hasAny(Input.COSTS, Input.VIEW) || reads.count(Input.NEAREST) > 0) {
             return reads.scoresDeliveries() ? DELIVERIES_AND_OWN_COSTS : OWN_COSTS;
         }
+        if (reads.has(Input.LANDMARKS)) {
+            return LANDMARKS;
+        }
         return reads.has(Input.SAMPLE) ? SAMPLED_COSTS : reads.scoresDeliveries() ? DELIVERIES : MEMBERS;
     }
 

@@ -120,7 +120,7 @@ class ViewTransportTest implements PeerInput {
         if (message instanceof Survey survey) {
             surveys++;
             nanos += 700_000_000; // a busy peer
-            views.send(from, new SurveyReply(survey.sentMicros(), 0, 0, true, true, new int[50], NONE, NONE));
+            views.send(from, new SurveyReply(survey.sentMicros(), 0, 0, true, true, new int[50], NONE, NONE, null, 0));
         }
     }
 
@@ -216,7 +216,9 @@ class ViewTransportTest implements PeerInput {
         long held = 500_000;
         long sent = ((Survey) open(request)).sentMicros();
         nanos += 1000 * (40_000 + held);
-        arrive(signed, datagram(2, codec.encode(new SurveyReply(sent + held, 0, 0, true, true, NONE, NONE, NONE))));
+        arrive(
+                signed,
+                datagram(2, codec.encode(new SurveyReply(sent + held, 0, 0, true, true, NONE, NONE, NONE, null, 0))));
         assertEquals(-40_000, ((SurveyReply) replies.get(0)).sentMicros());
     }
 

@@ -167,8 +167,8 @@ class Deliveries(dict[int, tuple[float, ...]]):
         return self.never
 
 
-class Counts(dict[int, float]):
-    """By member, its number of links. One that has not reported it is not listed, and has nan."""
+class Reported(dict[int, float]):
+    """By member, a number such as that of its links. One that has not reported it is not listed, and has nan."""
 
     def __missing__(self, peer: int) -> float:
         return math.nan
@@ -181,8 +181,10 @@ CONVERSIONS: dict[str, Callable[[Any, dict[str, Any]], Any]] = {
     "MICROS": lambda micros, _: micros / 1e6,
     "PEERS": lambda peers, _: tuple(peers),
     "PAIRS": lambda pairs, _: dict(pairs),
-    "SPARSE_PAIRS": lambda pairs, _: Counts(pairs),
+    "SPARSE_PAIRS": lambda pairs, _: Reported(pairs),
     "TIME_PAIRS": lambda pairs, _: {peer: micros / 1e6 for peer, micros in pairs},
+    "SPARSE_TIME_PAIRS": lambda pairs, _: Reported((peer, micros / 1e6) for peer, micros in pairs),
+    "VECTORS": lambda rows, _: {peer: tuple(row) for peer, row in rows},
     "ARRIVALS": lambda rows, asked: Deliveries(asked["messages"], rows),
 }
 

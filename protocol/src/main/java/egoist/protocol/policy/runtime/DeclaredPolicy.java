@@ -44,6 +44,10 @@ public record DeclaredPolicy(WiringPolicy policy, boolean weighted, RunFacts run
             if (reads.has(Input.SILENCE) && !reads.scoresDeliveries()) {
                 throw new RefusalException("a policy that reads silence must also read deliveries or firsts");
             }
+            if (reads.has(Input.LANDMARKS) && !reads.allows(Input.COSTS)) {
+                throw new RefusalException(
+                        "a policy that reads landmarks must also read sample, costs, nearest, view or links, which select its candidates");
+            }
             if (reads.has(Input.REVIEW) && policy.inLinkRule() == null) {
                 throw new RefusalException("a policy that declares a review needs an inLinkRule()");
             }
@@ -165,11 +169,11 @@ public record DeclaredPolicy(WiringPolicy policy, boolean weighted, RunFacts run
                 .withAccess(new Observations.Access(reads, request, weighted, linkUse() == LinkUse.ONE_WAY, run)));
     }
 
-    /** Announced links lag behind, and hide who opened a two-way link, so in-links must come from the driver's snapshot. */
+    /** Announced links lag behind, and hide who opened a two-way link, so in-links and partners must come from the driver's snapshot. */
     @Override
     public Reads reads(int degree) {
         Reads reads = policy.reads(degree);
-        return reads.has(Input.IN_LINKS) ? reads.with(Input.PARTNER_COSTS) : reads;
+        return reads.hasAny(Input.IN_LINKS, Input.LANDMARKS) ? reads.with(Input.PARTNER_COSTS) : reads;
     }
 
     /** Letters can change a peer's memory at any time, whatever the policy states. */

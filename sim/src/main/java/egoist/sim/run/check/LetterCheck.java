@@ -195,7 +195,7 @@ final class LetterCheck {
                 .mapToObj(other -> new LinkFacts.Partner(other, wirings[other].contains(peer), cost(peer, other), 0))
                 .toArray(LinkFacts.Partner[]::new);
         LinkFacts.Member[] members = IntStream.range(0, PEERS)
-                .mapToObj(other -> new LinkFacts.Member(other, other, 0))
+                .mapToObj(other -> new LinkFacts.Member(other, other, 0, nowMicros))
                 .toArray(LinkFacts.Member[]::new);
         return new LinkFacts(nowMicros, PEERS, partners, members);
     }

@@ -100,7 +100,21 @@ class BodyCodecTest {
                         random.nextBoolean(),
                         neighbours,
                         costs,
-                        ids()),
+                        ids(),
+                        null,
+                        0),
+                new Survey(bits(45), Survey.VECTOR | Survey.UPTIME, ids(), random.nextInt()),
+                new SurveyReply(
+                        bits(45),
+                        Survey.VECTOR | Survey.UPTIME,
+                        (int) bits(12),
+                        true,
+                        true,
+                        neighbours,
+                        costs,
+                        ids(),
+                        random.nextBoolean() ? packed : null,
+                        bits(42)),
                 new BriefSurvey(bits(45), (int) bits(7), random.nextInt()),
                 new BriefReply(
                         bits(45),
@@ -213,8 +227,8 @@ class BodyCodecTest {
             for (Object content : List.of(
                     new Shuffle(0, true, new long[] {(long) id << 8}, 0),
                     new Survey(0, 0, bad),
-                    new SurveyReply(0, 0, 0, true, true, bad, none, none),
-                    new SurveyReply(0, 0, 0, true, true, none, none, bad),
+                    new SurveyReply(0, 0, 0, true, true, bad, none, none, null, 0),
+                    new SurveyReply(0, 0, 0, true, true, none, none, bad, null, 0),
                     new BriefReply(0, 0, 0, true, true, bad, null),
                     Letter.of(1, id),
                     new Packet.Offer(PEERS, 0, 0, 1))) {
