@@ -29,6 +29,11 @@ public record Selection(
         this(name, label, values, null);
     }
 
+    /** Returns whether a user's Java file or jar is selected. */
+    public boolean isJava() {
+        return program != null && Programs.Named.isJava(program.files().get(0).toString());
+    }
+
     /** Creates the selected policy, model or other object with the given parameters. */
     // the cast is safe: a user program is loaded as one kind of object, such as a policy, and creates only that kind
     @SuppressWarnings("unchecked")

@@ -41,13 +41,14 @@ public final class PartialViews {
     /** Returns why a policy cannot run with {@code upkeep: none}, as a sentence; empty if it can. */
     public static Optional<String> needOfUpkeep(WiringPolicy policy, int degree) {
         if (!PolicyMessaging.isUsedBy(policy) && !(PolicyDecorator.unwrap(policy) instanceof FixedLinks)) {
-            return Optional.of("it has no 'receive', and only letters tell a peer about others");
+            return Optional.of(
+                    "it has no 'receive' (in Java, it is no TalkingPolicy), and only letters tell a peer about others");
         }
         if (policy.connectivity() == WiringPolicy.Connectivity.RING) {
             return Optional.of("it has the ring, which needs keep-alives; give it 'ring: false'");
         }
         if (policy.inLinkRule() != null) {
-            return Optional.of("it has 'accept', but no link is requested");
+            return Optional.of("it has 'accept' (in Java, an inLinkRule), but no link is requested");
         }
         if (policy.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS) {
             return Optional.of("it uses links both ways, but their far ends do not know of them");

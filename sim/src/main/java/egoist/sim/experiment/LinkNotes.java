@@ -76,7 +76,9 @@ final class LinkNotes {
                 .advising(
                         policy.selection().program() == null
                                 ? "no setting prevents that"
-                                : "add \"in_links\" to its reads, and skip the peers in problem.in_links"));
+                                : policy.selection().isJava()
+                                        ? "add Reads.Input.IN_LINKS to its reads(), and skip the peers in problem.observed().inLinks()"
+                                        : "add \"in_links\" to its reads, and skip the peers in problem.in_links"));
     }
 
     /**

@@ -165,7 +165,7 @@ final class MeasureNotes {
                                                 + ", your policy never replaced a link, so it is judged by a random start that it did not choose")
                                 .onPolicies(List.of(policy))
                                 .advising(
-                                        "declare its inputs, as with 'reads = [\"costs\"]' or reads() in Java, and it chooses its first links"))
+                                        "declare its inputs, as with 'reads = [\"costs\"]' in Python or reads() in Java, and it chooses its first links"))
                 .toList();
     }
 }

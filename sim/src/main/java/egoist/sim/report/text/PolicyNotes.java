@@ -286,7 +286,8 @@ public final class PolicyNotes {
         if (!scenario.simulated() || !scenario.speedUp().shortens()) {
             return;
         }
-        boolean readsClock = Stream.of(Reads.Input.TIME, Reads.Input.LINK_AGES, Reads.Input.KNOWN_FOR)
+        boolean readsClock = Stream.of(
+                        Reads.Input.TIME, Reads.Input.LINK_AGES, Reads.Input.KNOWN_FOR, Reads.Input.UPTIME)
                 .anyMatch(DeclaredPolicy.declaration(policy.made(), degree)::has);
         if (readsClock || PolicyMessaging.isUsedBy(policy.made())) {
             notes.add(NoteKind.FAST_CLOCK
@@ -311,10 +312,9 @@ public final class PolicyNotes {
         if (reads.has(Reads.Input.PARTNER_COSTS)
                 && scenario.partialViews()
                 && policy.made().inLinkRule() != null) {
-            notes.add(
-                    NoteKind.POLICY_INPUT.note(
-                            Note.POLICY
-                                    + " finds no cost for a new requester in partner_costs; with partial views, a peer measures a link only after it has accepted it"));
+            notes.add(NoteKind.POLICY_INPUT.note(Note.POLICY + " finds no cost for a new requester in "
+                    + (policy.selection().isJava() ? "partnerCost()" : "partner_costs")
+                    + "; with partial views, a peer measures a link only after it has accepted it"));
         }
     }
 
