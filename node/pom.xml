@@ -76,14 +76,7 @@
     <dependency><!-- MQTT's packets: a maintained parser instead of our own. The node uses neither Netty's sockets nor its threads. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-mqtt</artifactId>
-      <version>4.2.21.Final</version>
       <optional>true</optional><!-- for the command; a node that a program embeds has no MQTT listener -->
-      <exclusions>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-resolver</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency><!-- an MQTT client that shares no code with the listener -->
       <groupId>org.eclipse.paho</groupId>

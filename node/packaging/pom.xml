@@ -18,7 +18,7 @@
     <folder>${project.build.directory}/egoist-${project.version}</folder>
   </properties>
 
-  <dependencies><!-- only so that these are built before -->
+  <dependencies><!-- the modules, only so that they are built before -->
     <dependency>
       <groupId>egoist</groupId>
       <artifactId>egoist-sim</artifactId>
@@ -40,6 +40,11 @@
     <dependency><!-- javadoc must find the annotations of the sources -->
       <groupId>org.immutables</groupId>
       <artifactId>value-annotations</artifactId>
+    </dependency>
+    <dependency><!-- LibrariesIT needs each library whole, and this one is optional for the node -->
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-mqtt</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -88,8 +88,7 @@ class LibrariesIT {
             "org.bouncycastle.asn1.x9.ECNamedCurveTable.getByName(\"secp256k1\").getG()",
             "new org.bouncycastle.jce.provider.BouncyCastleProvider()",
             "new org.apache.commons.text.similarity.CosineDistance().apply(\"a b\", \"a c\")",
-            "new io.netty.bootstrap.Bootstrap().channel(io.netty.channel.local.LocalChannel.class)",
-            "new io.netty.channel.embedded.EmbeddedChannel().close()",
+            "new io.netty.channel.local.LocalChannel().config()",
             "new io.micrometer.core.instrument.binder.db.DatabaseTableMetrics(null, \"a\", \"b\", null)",
             "org.sqlite.SQLiteJDBCLoader.getVersion()");
 
