@@ -186,8 +186,8 @@ final class ProtocolKeys {
                         "view",
                         "full",
                         List.of("full", "partial"),
-                        "full: a peer knows all members and their links; partial: only a sample of the members, for"
-                                + " studies of up to a million peers"),
+                        "full: a peer knows all members and their links; partial: it measures only a sample of the"
+                                + " members, and sends far less"),
                 Parameter.choice(
                         "upkeep",
                         "all",

@@ -3,14 +3,14 @@
  * that runs it. That program, called the peer's <em>driver</em>, is either the simulator or a real node. A peer is a
  * single-threaded state machine that does no I/O, so the driver supplies the time, random numbers and the network.
  * Start reading at {@link StateMachine}, which has a peer's inputs, and at {@link Environment}, which has its outputs.
- * Then read {@link egoist.protocol.fullview.Peer}, the peer that real nodes run.
+ * Then read {@link egoist.protocol.fullview.Peer}, the peer that real nodes run by default.
  *
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>For drivers: {@code StateMachine}, {@code OverlayPeer}, {@code Environment}, {@code Timer} and
+ *   <li>For drivers: {@code StateMachine}, {@code OverlayPeer}, {@code NodePeer}, {@code Environment}, {@code Timer} and
  *       {@code PeerStatus}, which is filled from {@code Counters}.
- *   <li>Configuration: {@code PeerConfig}, {@code ProtocolKeys}, {@code PeerRecipe}, {@code RingOrder} and
+ *   <li>Configuration: {@code PeerConfig}, {@code ProtocolKeys}, {@code PeerRecipe}, {@code PartialViewNeeds}, {@code RingOrder} and
  *       {@code LinkBias}.
  *   <li>{@code Bootstrap} is the server from which new peers get a list of members.
  *   <li>{@code ForeseenPings} lets the simulator skip predictable pings, and {@code LocalHealth} lengthens the timeouts
@@ -21,7 +21,7 @@
  *
  * <ul>
  *   <li>The two kinds of peer: a peer in {@code fullview} knows all members and their links, and a peer in
- *       {@code partialview} knows only a sample of the members.
+ *       {@code partialview} knows only a sample of the members. {@code members} runs the latter on a real node.
  *   <li>{@code policy} has the algorithms by which a peer chooses its neighbours.
  *   <li>{@code message} has the messages that maintain the overlay, and {@code forwarding} spreads the messages that
  *       applications publish.

@@ -16,7 +16,7 @@ import java.util.Map;
  */
 final class Downloads {
     /** A node verifies two signatures for each entry, and limits that rate for each connection. */
-    private static final int KEYS_PER_TICK = Limits.SYNC_PART;
+    static final int KEYS_PER_TICK = Limits.SYNC_PART;
 
     /** Further offers are dropped. A later comparison brings them again. */
     private static final int MAX_WAITING = 16_384;

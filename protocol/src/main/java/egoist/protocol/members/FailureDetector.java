@@ -155,11 +155,21 @@ final class FailureDetector {
         long pause =
                 examined.entry.sequence() == 0 ? 0 : self.config.announcing().intervalMicros();
         int hops = Integer.SIZE - Integer.numberOfLeadingZeros(list.living());
-        long spreading = hops * self.tickMicros * (self.dialable.test(member) ? 1 : UNDIALABLE_PATIENCE);
+        long spreading = hops * self.tickMicros * patience(member);
         examined.phase = Phase.WAITING;
         examined.pings = 0;
         examined.dueMicros = Math.max(notBefore(examined.entry), list.changedMicros(member) + pause) + spreading;
         suspicions.add(examined.entry, source);
+    }
+
+    private int patience(int member) {
+        return self.dialable.test(member) ? 1 : UNDIALABLE_PATIENCE;
+    }
+
+    /** Returns whether a refutation may still be queued behind those of the other suspected members. */
+    private boolean mayBeQueued(Case examined) {
+        long queuedTicks = (long) patience(examined.entry.origin()) * (cases.size() / Downloads.KEYS_PER_TICK);
+        return examined.phase == Phase.WAITING && self.now() < examined.dueMicros + queuedTicks * self.tickMicros;
     }
 
     void tick() {
@@ -176,7 +186,7 @@ final class FailureDetector {
         cases.values().removeIf(examined -> !isOpen(examined));
         int allowance = self.config.probing().burst();
         for (Case examined : List.copyOf(cases.values())) {
-            if (self.now() >= examined.dueMicros) {
+            if (self.now() >= examined.dueMicros && !mayBeQueued(examined)) {
                 allowance -= advance(examined, allowance > 0) ? 1 : 0;
             }
         }

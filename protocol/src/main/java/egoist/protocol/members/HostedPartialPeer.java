@@ -63,6 +63,9 @@ final class HostedPartialPeer {
     private LinkDialler dialler;
     private PartialPeer peer;
 
+    /** The links that have opened in a rewiring that is not over. */
+    private int newLinks;
+
     /** The number of entries that the peer has requested from its roster, and not yet got. */
     private int owed;
 
@@ -88,7 +91,7 @@ final class HostedPartialPeer {
 
     /** Returns the peers at the other end of any open link, ascending. */
     int[] neighbours() {
-        return withOldLinks(peer.allNeighbours());
+        return oldLinks.isEmpty() ? ProblemBuilder.union(peer.allNeighbours()) : withOldLinks(peer.allNeighbours());
     }
 
     Wiring wiring() {
@@ -191,6 +194,11 @@ final class HostedPartialPeer {
             expiryDue = false;
             peer.expire(Timer.EXPIRE);
         }
+        if (newLinks > 0 && dialler.isIdle()) {
+            self.counters.rewirings++;
+            self.counters.linksChanged += newLinks;
+            newLinks = 0;
+        }
         measuring.replaceAll((member, left) -> self.isNeighbour(member) ? left - 1 : -1);
         measuring.values().removeIf(left -> left < 0);
         measuring.keySet().forEach(self::ping);
@@ -266,8 +274,6 @@ final class HostedPartialPeer {
             if (to == Bootstrap.ID) {
                 owed = message instanceof Shuffle request ? request.wanted() : 0;
             } else if (message instanceof LinkOpen request) {
-                self.counters.rewirings += dialler.isIdle() ? 1 : 0;
-                self.counters.linksChanged++;
                 dialler.request(to, request);
             } else if (message instanceof ViewMessage view && !self.dialable.test(self.id)) {
                 self.send(to, view.withoutRoom());
@@ -294,6 +300,7 @@ final class HostedPartialPeer {
             self.counters.linksLost += cause == OverlayEvent.Cause.TIMEOUT ? 1 : 0;
             boolean wasOpen = kind == OverlayEvent.Kind.OPEN && oldLinks.remove(other);
             if (!wasOpen) {
+                newLinks += kind == OverlayEvent.Kind.OPEN ? 1 : 0;
                 self.driver.linkChanged(kind, other, cause);
             }
         }

@@ -24,6 +24,7 @@ final class ListExchange {
 
     private static final int TICKS_PER_COMPARISON = 30;
     private static final int MEMBERS_PER_PART = 8;
+    private static final int FEW_ENTRIES = 8;
     private static final int[] NONE = {};
 
     private final MemberContext self;
@@ -80,8 +81,9 @@ final class ListExchange {
 
     void take(int from, Announcement... entries) {
         // The neighbours have long known what a newcomer downloads. A comparison at the end shows if they do not.
-        boolean relays = !downloads.isBulk(from);
+        boolean bulk = downloads.isBulk(from);
         for (Announcement entry : entries) {
+            boolean relays = !bulk || list.entry(entry.origin()) != null;
             if (entry.origin() == self.id) {
                 outdo(entry);
             } else if (list.put(entry) && relays) {
@@ -136,7 +138,16 @@ final class ListExchange {
                 .mapToObj(key -> list.entry(list.find(key)))
                 .filter(Objects::nonNull)
                 .toArray(Announcement[]::new);
-        self.send(from, new DatabaseSync(entries, true));
+        // A node sends each member's record ahead of a batch. Who lacks only a later entry has that record already.
+        if (entries.length <= FEW_ENTRIES) {
+            Arrays.stream(entries).filter(entry -> entry.sequence() > 0).forEach(entry -> self.send(from, entry));
+            entries = Arrays.stream(entries)
+                    .filter(entry -> entry.sequence() == 0)
+                    .toArray(Announcement[]::new);
+        }
+        if (entries.length > 0) {
+            self.send(from, new DatabaseSync(entries, true));
+        }
     }
 
     void compareWith(int member) {

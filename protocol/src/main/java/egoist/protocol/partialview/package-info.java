@@ -1,5 +1,5 @@
 /**
- * A peer for simulations of very large overlays, which knows only a fixed-size random sample of the other peers (a
+ * A peer for very large overlays, which knows only a fixed-size random sample of the other peers (a
  * <em>partial view</em>) and has no link-state database. Neither its state nor its messages grow with the size of the
  * overlay. Start reading at {@link PartialPeer}. {@code protocol/docs/design/partial-views.md} describes the protocol.
  *

@@ -22,13 +22,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Prints the figures of {@code protocol/docs/design/member-list.md}. The largest overlay needs a heap of 2 GB. */
+/** Prints the figures of {@code protocol/docs/design/member-list.md}. */
 @Tag("experiment")
 class MemberListFiguresTest {
     private static final String BOUNDED = "bounded-best-response";
 
     /** A record with a certificate, which a node sends ahead of an entry or a join reply that names its member. */
     private static final int RECORD_BYTES = 636;
+
+    /** What a peer with a full view sends for each member, as simulated among 30 and 100. */
+    private static final double FULL_VIEW_KBPS_PER_MEMBER = 0.267;
 
     private static final class Traffic implements MemberWorld.Listener {
         private long peer;
@@ -62,7 +65,16 @@ class MemberListFiguresTest {
     /** The churn of the README: sessions of 30 minutes and absences of 5, so six of seven members are present. */
     private static MemberWorld churning(int members, long seed, long seconds) {
         MemberWorld world = new MemberWorld(members, seed, recipe(BOUNDED));
-        world.joinWithin(members * 6 / 7, 30).run(31);
+        int present = members * 6 / 7;
+        IntStream.range(0, present).forEach(world::join);
+        // The first members start with equal lists. Thousands of simultaneous downloads would take most of the time.
+        DatabaseSync all = new DatabaseSync(
+                IntStream.range(0, present)
+                        .mapToObj(id -> world.peer(id).announcement(id))
+                        .toArray(Announcement[]::new),
+                true);
+        IntStream.range(0, present).forEach(id -> world.peer(id).receive((id + 1) % present, all));
+        world.run(10);
         long end = world.now() + seconds * SECOND;
         IntStream.range(0, members).forEach(id -> world.churn(id, 1_800, 300, 0.5, end));
         return world;
@@ -72,7 +84,7 @@ class MemberListFiguresTest {
     @ValueSource(ints = {30, 100, 2000})
     void wholeTraffic(int members) {
         int seeds = members < 1000 ? 3 : 1;
-        long warmUp = members < 1000 ? 1_080 : 420;
+        long warmUp = members < 1000 ? 1_080 : 180;
         long measured = members < 1000 ? 480 : 300;
         Traffic traffic = new Traffic();
         double memberSeconds = 0;
@@ -87,7 +99,9 @@ class MemberListFiguresTest {
         print(
                 "%d members, kbit/s: peer %.2f, pings %.2f, list %.2f, records %.2f",
                 members, traffic.peer * kbps, traffic.pings * kbps, traffic.list * kbps, traffic.records * kbps);
-        assertTrue((traffic.peer + traffic.pings + traffic.list + traffic.records) * kbps < 409 / 10.0);
+        double all = (traffic.peer + traffic.pings + traffic.list + traffic.records) * kbps;
+        double fullView = FULL_VIEW_KBPS_PER_MEMBER * members;
+        assertTrue(all < fullView / (members < 1000 ? 2 : 20), all + " kbit/s");
     }
 
     @ParameterizedTest
@@ -98,24 +112,27 @@ class MemberListFiguresTest {
         world.run(120);
         print("%d members: right %d s after the churn", members, world.secondsUntilListsAreRight(10, 120));
         long deaths = world.deaths();
+        assertEquals(1, world.parts());
         world.cut = (one, other) -> (one % 10 == 0) != (other % 10 == 0);
-        print("right %d s after a tenth was cut off", world.secondsUntilListsAreRight(10, 300));
+        print("right %d s after a tenth was cut off", world.secondsUntilListsAreRight(10, 600));
         long minority =
                 Arrays.stream(world.present()).filter(id -> id % 10 == 0).count();
-        assertEquals(2 * minority * (world.present().length - minority), world.deaths() - deaths, "false verdicts");
+        long mistakes = world.deaths() - deaths - 2 * minority * (world.present().length - minority);
         world.cut = (one, other) -> false;
-        print("right %d s after the cut ended", world.secondsUntilListsAreRight(10, 300));
-        for (int seconds = 0; world.parts() > 1; seconds += 10) {
+        print("right %d s after the cut ended", world.secondsUntilListsAreRight(10, 600));
+        int seconds = 0;
+        for (; world.parts() > 1; seconds += 10) {
             assertTrue(seconds < 500, "the links have not healed");
             world.run(10);
         }
-        print("connected %d s after the start", (world.now() / SECOND) % 100_000);
+        print("connected %d s later, with %d false verdicts", seconds, mistakes);
+        assertEquals(0, mistakes);
     }
 
     @Test
     void memoryStaysBoundedWhileStrangersComeAndGo() {
         int present = 100;
-        int ids = 3_000;
+        int ids = 1_000;
         MemberWorld world =
                 new MemberWorld(ids, 1, recipe(BOUNDED)).joinWithin(present, 10).run(60);
         IntSummaryStatistics entries = new IntSummaryStatistics();

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,20 +93,33 @@ class MemberListTest {
 
     @Test
     void aLiarCannotMakeAnyMemberCountAsFailed() {
-        MemberWorld world = new MemberWorld(20, 7, recipe(BOUNDED));
+        accuseAll(20, 60);
+    }
+
+    @Test
+    @Tag("slow")
+    void refutationsOfMoreMembersThanOneRequestHoldsArriveInTime() {
+        accuseAll(250, 6);
+    }
+
+    /** Lets member 0 accuse the latest entries of all others once a second. A quarter of them cannot be pinged. */
+    private static void accuseAll(int members, int seconds) {
+        MemberWorld world = new MemberWorld(members, 7, recipe(BOUNDED));
         world.hidden = id -> id % 4 == 3;
-        world.joinWithin(20, 10).run(60);
-        int seconds = 60;
+        world.joinWithin(members, 10).run(30);
         for (int second = 0; second < seconds; second++) {
-            List<Version> all = IntStream.range(1, 20)
+            List<Version> all = IntStream.range(1, members)
                     .mapToObj(id -> entry(world, id, id))
                     .map(own -> new Version(world.key(own.origin()), own.epoch(), own.sequence()))
                     .toList();
-            IntStream.range(1, 20).forEach(id -> world.peer(id).receive(0, new ListMessage.Suspicion(all)));
+            for (int neighbour : world.peer(0).floodTargets()) {
+                world.peer(neighbour).receive(0, new ListMessage.Suspicion(all));
+            }
             world.run(1);
         }
-        assertEquals(0, world.run(60).deaths());
-        assertTrue(entry(world, 1, 1).sequence() <= seconds / 5 + 2, "a refutation in each announce-interval");
+        assertEquals(0, world.run(50).deaths());
+        long refutations = entry(world, 1, 1).sequence();
+        assertTrue(refutations > 0 && refutations <= seconds / 5 + 2, "at most one in an announce-interval");
     }
 
     @Test

@@ -184,14 +184,17 @@ final class MemberWorld {
 
     /** Returns the members whose lists differ from the members that run on their side of the cut. */
     int[] withWrongLists() {
+        return wrongLists().toArray();
+    }
+
+    private IntStream wrongLists() {
         int[] present = present();
         return Arrays.stream(present)
                 .filter(id -> !Arrays.equals(
                         peer(id).status().members(),
                         Arrays.stream(present)
                                 .filter(other -> !cut.separates(id, other))
-                                .toArray()))
-                .toArray();
+                                .toArray()));
     }
 
     /** Returns how often any running member has counted another as failed. */
@@ -219,7 +222,7 @@ final class MemberWorld {
     /** Runs until all lists are right, and returns the seconds that this took, to the next step. */
     long secondsUntilListsAreRight(long step, long most) {
         for (long seconds = 0; seconds <= most; seconds += step) {
-            if (withWrongLists().length == 0) {
+            if (wrongLists().findFirst().isEmpty()) {
                 return seconds;
             }
             run(step);
