@@ -143,8 +143,7 @@ final class Budget {
      * @param changed whether it changed a link
      */
     void searched(boolean full, boolean changed) {
-        // Repeating a search that found nothing seldom pays, and would make a large budget cost more CPU time than
-        // none.
+        // Repeating a search that found nothing seldom pays.
         searchesLeft = changed ? Math.max(0, searchesLeft - 1) : 0;
         promising = changed;
         if (full) {

@@ -1,7 +1,6 @@
 package egoist.protocol.partialview;
 
 import egoist.protocol.Timer;
-import egoist.protocol.landmark.LandmarkVectors;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.ViewMessage.Distances;
 import egoist.protocol.message.ViewMessage.PackedVector;
@@ -52,6 +51,9 @@ final class DistanceVector {
     private static final double NOMINATION = 1.5;
     /** A generation is built in one of so many periods. Searches correct the vector in between. */
     private static final int PERIODS_PER_GENERATION = 5;
+    /** The hashes, and so the landmarks, change after so many generations. Each change makes some peers swap links. */
+    private static final int GENERATIONS_PER_ELECTION = 4;
+
     /** A peer does not report that a distance has fallen by less than this share. */
     private static final double MINOR_FALL = 0.15;
 
@@ -159,7 +161,7 @@ final class DistanceVector {
         generation = current;
         building = new long[landmarks];
         size = 0;
-        long salt = SplitMix64.mix(current / LandmarkVectors.PERIOD);
+        long salt = SplitMix64.mix(current / (GENERATIONS_PER_ELECTION * PERIODS_PER_GENERATION));
         long hash = SplitMix64.mix(salt + self.config.ring().place(self.id) + 1) >>> (Long.SIZE - HASH_BITS);
         long own = PackedVectors.rounded(hash << DISTANCE_BITS);
         // A peer without links has yet to learn the threshold. It would flood a hopeless entry.

@@ -65,7 +65,7 @@ final class LinkPlan {
     /** The distance of a landmark that is out of reach, as a multiple of the greatest in the reference. */
     private static final int RANGE = 4;
     /** An offer that may lead back through the deciding peer grows by the other end's distance divided by this. */
-    private static final int LEADS_BACK = 4;
+    private static final int LEADS_BACK = 8;
     /** The steps into which a packed vector divides its greatest distance. Comparisons tolerate one. */
     private static final int STEPS = 255;
 

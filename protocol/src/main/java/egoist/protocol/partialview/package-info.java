@@ -10,7 +10,8 @@
  *       {@code Shuffler} keeps it random by exchanging entries with other peers.
  *   <li>{@code NeighbourLinks} holds the links, and {@code Linker} runs their handshakes and keep-alives.
  *       {@code LocalFacts} keeps the ages of the links for policies that read them.
- *   <li>{@code Budget} counts the peer's control traffic, if that traffic is limited.
+ *   <li>{@code Budget} counts the peer's control traffic, if that traffic is limited. {@code Backoff} spaces out
+ *       searches that find nothing.
  *   <li>{@code Roots} detects that the overlay is partitioned.
  *   <li>{@code DistanceVector} finds the distances to a few reference peers (<em>landmarks</em>), for the policy
  *       {@code bounded-best-response}. {@code PackedVectors} compresses those distances, and {@code LandmarkChoice}
