@@ -37,8 +37,8 @@ class BudgetTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"bounded-best-response, 1", "bounded-best-response, 2", "close-random, 0.7", "scramble, 0.8"})
-    void peersSpendMostOfTheirBudgetAndNoMore(String policy, double budget) {
+    @CsvSource({"bounded-best-response, 1", "bounded-best-response, 1.1", "close-random, 0.7", "scramble, 0.8"})
+    void peersSpendMostOfATightBudgetAndNoMore(String policy, double budget) {
         PartialWorld world = PartialWorld.of(policy + " " + budget, 40, 1).floodEvery(30 * PartialWorld.SECOND);
         double spent = kbps(world, 1_200);
         assertTrue(spent <= budget && spent > 0.8 * budget, spent + " kbit/s");
@@ -90,6 +90,12 @@ class BudgetTest {
         PeerConfig config = PartialWorld.config(PartialWorld.policy(policy), k, Map.of("keep-alive", keepAlive))
                 .withSpeedUp(speedUp);
         assertEquals(kbps, Budget.kbps(config.policy(), config), 0.01);
+    }
+
+    @Test
+    void settledPeersLeaveMuchOfTheDefaultUnspent() {
+        double spent = kbps(PartialWorld.of("bounded-best-response", 40, 1).run(600), 600);
+        assertTrue(spent < 1.4, spent + " kbit/s");
     }
 
     @Test
