@@ -463,7 +463,7 @@ public final class Node implements NodeView, AutoCloseable {
         boolean known =
                 NodeStreams.forget(parts.streams, name, parts.transport.losses().forget(name), members());
         if (consumed) {
-            parts.topics.awaitSync(Store.REQUEST_WAIT);
+            parts.topics.store().awaitSync(Store.REQUEST_WAIT);
         }
         return known || consumed;
     }

@@ -50,7 +50,7 @@ final class ConsumerPages {
                         .filter(one -> one.away() != null && one.away().toSeconds() >= Long.parseLong(away))
                         .toList();
         consumers.end(ended);
-        topics.get().awaitSync(Store.REQUEST_WAIT);
+        topics.get().store().awaitSync(Store.REQUEST_WAIT);
         return reply("ended", ended);
     }
 

@@ -127,7 +127,7 @@ final class TopicEndpoints implements AutoCloseable {
         } catch (IllegalStateException e) {
             throw new RequestException(409, String.valueOf(e.getMessage()));
         }
-        storing().awaitSync(Store.REQUEST_WAIT);
+        storing().store().awaitSync(Store.REQUEST_WAIT);
         return Reply.json(Documents.document().put("session", name).put("existed", existed));
     }
 

@@ -189,7 +189,7 @@ final class MqttSession {
         }
         waitsForDisk = copy == null
                 && store.isStored()
-                && context.topics.isStoreFailing()
+                && context.topics.store().isFailing()
                 && copies(item).stream().anyMatch(options -> options.getQos() == 2);
         return waitsForDisk ? -1 : item.payload().size();
     }

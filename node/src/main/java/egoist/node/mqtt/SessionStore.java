@@ -215,7 +215,7 @@ final class SessionStore {
     /** Waits until those changes are on disk, or throws {@link NotStored}. */
     void awaitSync() {
         if (stored == null) {
-            topics.awaitSync(StoreLimits.FOREVER);
+            topics.store().awaitSync(StoreLimits.FOREVER);
         } else {
             stored.awaitSync();
         }

@@ -157,7 +157,7 @@ final class Sessions {
 
     private void requireWritable() throws Rejection {
         try {
-            context.topics.requireWritable();
+            context.topics.store().requireWritable();
         } catch (NotStored e) {
             throw new Rejection(Reason.NOT_STORED, e.getMessage());
         }

@@ -13,7 +13,6 @@ import egoist.node.pubsub.message.Boot;
 import egoist.node.pubsub.message.MessageClock;
 import egoist.node.pubsub.message.MessageCounters;
 import egoist.node.pubsub.message.Will;
-import egoist.node.pubsub.store.NotStored;
 import egoist.node.pubsub.store.Store;
 import egoist.node.pubsub.store.StoreHolder;
 import egoist.node.pubsub.store.StoreThread;
@@ -37,7 +36,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -272,32 +270,13 @@ public final class NodeTopics implements Topics, SourceLag.Reporter, AutoCloseab
                 throw new IllegalArgumentException(rules().unlisted(filter));
             }
         }
-        if (!subscriptions.get(() -> isSavedWith(state.sessions.find(apiSession(name)), filters))) {
-            requireWritable();
+        String stored = apiSession(name);
+        if (!subscriptions.get(() -> state.sessions.isSavedWith(stored, filters))) {
+            state.store.requireWritable();
         }
-        StoredSession session = session(apiSession(name));
-        try {
-            List<String> present = session.feed().filters();
-            session.keepUnsaved();
-
-            present.stream().filter(filter -> !filters.contains(filter)).forEach(session.feed()::remove);
-            session.addAll(
-                    filters.stream()
-                            .filter(filter -> !present.contains(filter))
-                            .distinct()
-                            .toList(),
-                    catchUp);
-            return session;
-        } catch (RuntimeException e) {
-            session.detach();
-            throw e;
-        }
-    }
-
-    private static boolean isSavedWith(@Nullable StoredSession session, List<String> filters) {
-        return session != null
-                && !session.needsSync()
-                && Set.copyOf(session.feed().filters()).equals(Set.copyOf(filters));
+        StoredSession session = session(stored);
+        session.replaceFilters(filters, catchUp);
+        return session;
     }
 
     /** Checks the name of a session of the HTTP and Java APIs, and returns the name under which it is stored. */
@@ -311,14 +290,7 @@ public final class NodeTopics implements Topics, SourceLag.Reporter, AutoCloseab
 
     @Override
     public Subscription subscribe(String session, List<String> filters, CatchUp catchUp) {
-        StoredSession opened = session(session, filters, catchUp);
-        try {
-            opened.awaitSync();
-        } catch (NotStored e) {
-            opened.detach();
-            throw e;
-        }
-        return new SessionSubscription(opened, state.store);
+        return SessionSubscription.open(session(session, filters, catchUp), state.store);
     }
 
     @Override
@@ -329,19 +301,13 @@ public final class NodeTopics implements Topics, SourceLag.Reporter, AutoCloseab
             session(stored).discard();
         }
         if (isEnding(stored) || awaitsStore()) {
-            awaitSync(Store.REQUEST_WAIT);
+            state.store.awaitSync(Store.REQUEST_WAIT);
         }
     }
 
     /** Releases the items of a session of the HTTP API up to an id. Returns false if there is no such session. */
     public boolean acknowledge(String name, long storedId) {
-        return subscriptions.get(() -> {
-            StoredSession session = state.sessions.find(apiSession(name));
-            if (session != null) {
-                session.releaseUpTo(storedId);
-            }
-            return session != null;
-        });
+        return subscriptions.get(() -> state.sessions.release(apiSession(name), storedId));
     }
 
     public StoreConsumers consumers() {
@@ -353,18 +319,9 @@ public final class NodeTopics implements Topics, SourceLag.Reporter, AutoCloseab
         return state.store.sync();
     }
 
-    /** Waits for {@link #sync}, or throws {@link NotStored}. */
-    public void awaitSync(Duration timeout) {
-        state.store.awaitSync(timeout);
-    }
-
-    /** Throws {@link NotStored} while the disk is known to fail. */
-    public void requireWritable() {
-        state.store.requireWritable();
-    }
-
-    public boolean isStoreFailing() {
-        return state.store.isFailing();
+    /** Returns the message database, which a server must wait for before it confirms a change. */
+    public Store store() {
+        return state.store;
     }
 
     /** Registers a client's will. Members deliver it {@code delay} after they have declared this node failed. */

@@ -1,5 +1,6 @@
 package egoist.node.pubsub;
 
+import egoist.node.pubsub.store.NotStored;
 import egoist.node.pubsub.store.Store;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.Subscription;
@@ -20,10 +21,21 @@ final class SessionSubscription implements Subscription {
     private final Store store;
     private volatile boolean closed;
 
-    SessionSubscription(StoredSession session, Store store) {
+    private SessionSubscription(StoredSession session, Store store) {
         this.store = store;
         this.session = session;
         this.feed = session.feed();
+    }
+
+    /** Waits until an attached session is on the disk, or else detaches it and throws {@link NotStored}. */
+    static SessionSubscription open(StoredSession session, Store store) {
+        try {
+            session.awaitSync();
+        } catch (NotStored e) {
+            session.detach();
+            throw e;
+        }
+        return new SessionSubscription(session, store);
     }
 
     @Override

@@ -89,6 +89,24 @@ public final class StoredSession {
         reader.addAll(filters, catchUp);
     }
 
+    /** Gives a session of the HTTP and Java APIs exactly these filters, or else detaches it and throws. */
+    void replaceFilters(List<String> filters, CatchUp catchUp) {
+        try {
+            List<String> present = reader.filters();
+            keepUnsaved();
+            present.stream().filter(filter -> !filters.contains(filter)).forEach(reader::remove);
+            addAll(
+                    filters.stream()
+                            .filter(filter -> !present.contains(filter))
+                            .distinct()
+                            .toList(),
+                    catchUp);
+        } catch (RuntimeException e) {
+            detach();
+            throw e;
+        }
+    }
+
     void append(Delivery item) {
         reader.append(item);
     }

@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -224,6 +225,23 @@ final class StoredSessions {
     @Nullable
     StoredSession find(String name) {
         return sessions.get(name);
+    }
+
+    /** Returns whether a session is on the disk with exactly these filters. */
+    boolean isSavedWith(String name, List<String> filters) {
+        StoredSession session = sessions.get(name);
+        return session != null
+                && !session.needsSync()
+                && Set.copyOf(session.feed().filters()).equals(Set.copyOf(filters));
+    }
+
+    /** Releases a session's items up to an id. Returns false if there is no such session. */
+    boolean release(String name, long storedId) {
+        StoredSession session = sessions.get(name);
+        if (session != null) {
+            session.releaseUpTo(storedId);
+        }
+        return session != null;
     }
 
     /** Needs no lock. */
