@@ -39,9 +39,7 @@ record JsonGraph(JsonInput graph, @Nullable String nodes, String links) {
         JsonInput top = new JsonInput(file);
         List<JsonGraph> all = new ArrayList<>();
         search(top, top.outline(), all);
-        all.removeIf(found -> sheet != null
-                && !sheet.equals(found.graph.keys())
-                && !sheet.equals(found.graph.at(found.links).keys()));
+        all.removeIf(found -> sheet != null && !found.isAt(sheet));
         if (all.size() > 1) {
             throw DataException.choice(
                     file.path(),
@@ -50,6 +48,11 @@ record JsonGraph(JsonInput graph, @Nullable String nodes, String links) {
                     all.stream().map(found -> found.graph.keys()).toList());
         }
         return all.stream().findFirst();
+    }
+
+    /** A setting that selects only the links reads them as a table, unless that would drop the graph's direction. */
+    private boolean isAt(String sheet) {
+        return sheet.equals(graph.keys()) || (sheet.equals(graph.at(links).keys()) && direction() != null);
     }
 
     private static void search(JsonInput input, Object outline, List<JsonGraph> found) {
