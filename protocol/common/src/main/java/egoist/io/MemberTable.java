@@ -29,7 +29,12 @@ public final class MemberTable {
     public static String row(String name, JsonNode member) {
         boolean stated = member.path("policyOptions").isObject();
         StringJoiner options = new StringJoiner(" ");
-        member.path("policyOptions").forEachEntry((key, value) -> options.add(key + "=" + value.asString("")));
+        member.path("policyOptions").forEachEntry((key, value) -> {
+            // Peers with partial views form no ring, whatever the option says.
+            if (!(hasPartialView(member) && key.equals("ring"))) {
+                options.add(key + "=" + value.asString(""));
+            }
+        });
         return String.join(
                         ",",
                         Csv.quoted(name),

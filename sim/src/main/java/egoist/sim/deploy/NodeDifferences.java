@@ -26,7 +26,7 @@ public final class NodeDifferences {
 
         for (Scenario.Chosen<WiringPolicy> entry : scenario.policies()) {
             for (int k : entry.label().equals(PresentOverlay.TODAY) ? List.<Integer>of() : scenario.degrees()) {
-                of(entry.name(), entry.made(), k, scenario.peers().get(0))
+                of(entry.name(), entry.made(), k, scenario)
                         .forEach(difference -> notes.add(entry.label() + " " + difference));
             }
         }
@@ -60,11 +60,13 @@ public final class NodeDifferences {
     }
 
     /** Returns all differences, each as a clause that follows the entry's label. */
-    private static List<String> of(String name, WiringPolicy policy, int k, int peers) {
+    private static List<String> of(String name, WiringPolicy policy, int k, Scenario scenario) {
         List<String> differences = new ArrayList<>(List.of(obstacle(name, policy, k)));
-        if (!StudyPolicies.NAMES.contains(name)
+        if (!scenario.partialViews()
+                && !StudyPolicies.NAMES.contains(name)
                 && PolicyProfile.orOwn(name).has(PolicyProfile.Trait.OTHER_SYSTEM)
-                && RingSetting.isDispensable(policy, policy.degree(k, peers))) {
+                && RingSetting.isDispensable(
+                        policy, policy.degree(k, scenario.peers().get(0)))) {
             differences.add("is simulated without the ring that repairs a split overlay, and runs with it on nodes;"
                     + " set 'ring: true' or 'ring: false' in both entries");
         }

@@ -16,6 +16,7 @@ import egoist.sim.policy.StartLinks;
 import egoist.sim.policy.UntouchedLinks;
 import egoist.sim.result.Note;
 import egoist.sim.result.NoteKind;
+import egoist.sim.scenario.PresentOverlay;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.StartDegree;
 import java.util.ArrayList;
@@ -42,6 +43,10 @@ final class SimulationStart {
         BestChanges changes = BestChanges.of(MixedPolicy.parts(policy).get(0));
         if (changes != null) {
             return new StartLinks(Objects.requireNonNull(changes.file()), policy, costs(scenario, simulation, shared));
+        }
+        if (policy instanceof UntouchedLinks today && simulation.label().equals(PresentOverlay.TODAY)) {
+            // A peer with a partial view cannot look up the members that a file names, so it starts with its links.
+            return new StartLinks(today.policy(), policy, costs(scenario, simulation, shared));
         }
         UntouchedLinks start = scenario.start();
         if (start == null) {

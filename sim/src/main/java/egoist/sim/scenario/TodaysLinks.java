@@ -14,6 +14,7 @@ import egoist.sim.data.NamePair;
 import egoist.sim.input.NumberMeaning;
 import egoist.sim.policy.LinksFromFile;
 import egoist.sim.policy.PolicyProfile;
+import egoist.sim.policy.UntouchedLinks;
 import egoist.sim.sweep.Point;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -186,7 +187,7 @@ final class TodaysLinks {
         file.in(network.links(scenario.metrics().get(0).name(), 1, Point.NONE, network.peersWith(group -> true)));
         List<Scenario.Chosen<WiringPolicy>> policies = new ArrayList<>(scenario.policies());
         plannedChanges(scenario, changes, overlay, registries).ifPresent(policies::add);
-        policies.add(new Scenario.Chosen<>(selection, policy));
+        policies.add(new Scenario.Chosen<>(selection, scenario.partialViews() ? new UntouchedLinks(policy) : policy));
 
         LinkedDelays delays = linkedDelays(scenario, overlay, network);
         Scenario linked = scenario.with(delays.completed());

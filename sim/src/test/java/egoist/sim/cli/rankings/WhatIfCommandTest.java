@@ -95,6 +95,23 @@ class WhatIfCommandTest {
     }
 
     @Test
+    void anOverlayWithPartialViewsIsComparedWithItsOwnLinksAndWithPoliciesThatItCanRun() throws IOException {
+        write(
+                "delays.members.csv",
+                "name,hidden,policy,k,options,view\n",
+                member -> "n" + member + ",false,bitcoin,4,,partial");
+        write("delays.links.csv", "from,to\n", link -> "n" + link + ",n" + (link + 1) % MEMBERS);
+
+        String answer = whatIf(measured.toString(), "--set=today-links=both-ways")
+                .expect(ExitCodes.OK)
+                .out();
+
+        assertTrue(answer.lines().anyMatch(row -> row.matches("today +24 .*")), answer);
+        assertTrue(answer.contains("in mode protocol") && answer.contains("bitcoin (running)"), answer);
+        assertTrue(answer.contains("egoist node deploy") && !answer.contains("balanced-best-response"), answer);
+    }
+
+    @Test
     void onlyTheUsersOwnSettingsAreCalledUnused() {
         for (String change : List.of("mode=protocol", "mode=live", "network.latency.choose=first", "metric=load")) {
             String said = validate(change);
