@@ -85,7 +85,9 @@ public final class DegreeNotes {
                     recipe.policy() + " needs the link costs of all pairs, and a node measures only its own,"
                             + " so its links will not form the rings of a simulation; choose another policy, such as close-random");
         }
-        if (PolicyEntry.of(recipe).isPublished() && RingSetting.isDispensable(config.policy(), config.degree())) {
+        if (!recipe.hasPartialView()
+                && PolicyEntry.of(recipe).isPublished()
+                && RingSetting.isDispensable(config.policy(), config.degree())) {
             notes.add("by default, a node runs " + recipe.policy() + " with the ring that repairs a split overlay, and"
                     + " a scenario runs it without; set 'ring: true' or 'ring: false' in both entries");
         }

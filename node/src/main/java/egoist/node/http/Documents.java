@@ -22,7 +22,6 @@ import egoist.node.view.NodeProblem;
 import egoist.node.view.NodeStatus;
 import egoist.node.view.NodeView;
 import egoist.node.view.Traffic;
-import egoist.protocol.PeerStatus;
 import egoist.protocol.message.Leaving;
 import egoist.protocol.policy.WiringPolicy;
 import java.time.Duration;
@@ -33,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -131,7 +129,7 @@ final class Documents {
         document.put("unit", unit());
         document.put("k", status.degree());
         document.put("epochSeconds", status.epochMicros() / 1e6);
-        peer(document, status.peer());
+        PeerDocuments.add(document, status.peer());
         document.put("ringLinksOfAll", view.ringLinks());
         cost(document.putObject("cost"));
         traffic(document.putObject("traffic"));
@@ -145,38 +143,6 @@ final class Documents {
                 .put("cause", problem.cause().label())
                 .put("text", problem.text())
                 .put("blocking", problem.blocking()));
-    }
-
-    private static void peer(ObjectNode document, PeerStatus peer) {
-        document.put("phase", peer.phase().name().toLowerCase(Locale.ROOT));
-        document.put("members", peer.members().length);
-        document.put("measured", peer.measured());
-        document.put("announced", peer.announced());
-        document.put("doubtedLinks", peer.doubted());
-        document.put("outLinks", peer.wiring().size());
-        document.put(
-                "ringLinks",
-                IntStream.range(0, peer.wiring().size())
-                        .filter(peer.wiring()::donated)
-                        .count());
-        document.put("inLinks", peer.inLinks().length);
-        document.put("digest", String.format("%016x", peer.digest()));
-        PeerStatus.Counts counts = peer.counts();
-        document.putObject("counts")
-                .put("announcementsOriginated", counts.announcementsOriginated())
-                .put("announcementsForwarded", counts.announcementsForwarded())
-                .put("duplicates", counts.duplicates())
-                .put("stale", counts.stale())
-                .put("expired", counts.expired())
-                .put("pingsSent", counts.pingsSent())
-                .put("pingsLost", counts.pingsLost())
-                .put("deaths", counts.deaths())
-                .put("rewirings", counts.rewirings())
-                .put("linksChanged", counts.linksChanged())
-                .put("linksOpened", counts.linksOpened())
-                .put("linksLost", counts.linksLost())
-                .put("refusals", counts.refusals())
-                .put("joins", counts.joins());
     }
 
     /**

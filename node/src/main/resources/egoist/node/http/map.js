@@ -461,7 +461,7 @@
 
   function figures(status) {
     fill("figures", ...[
-      ["members", status.members], ["unreachable", status.cost.unreachable],
+      ["members", status.members], ["unreachable", status.cost.unreachable ?? "?"],
       ["mean path from this node", labelledCost(status.cost.meanPath)], ["mean direct connection", labelledCost(status.cost.meanDirect)],
       status.bothWays ? ["neighbours", linksOf(status.id).partners.length] : ["links out / in", status.outLinks + " / " + status.inLinks],
       ["streams", streams.streams.length + streams.flows.length],

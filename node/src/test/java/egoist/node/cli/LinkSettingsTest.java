@@ -224,7 +224,8 @@ class LinkSettingsTest extends InvitingMachines {
     @Test
     void anOptionOfTheSimulatorIsRefusedByName() {
         String policy = "--policy={policy: k-closest, as: near, budget-kbps: 2}";
-        assertRefused(run("invite", "a", "", policy), "'budget-kbps' must be 0: only the simulator's");
+        assertRefused(
+                run("invite", "a", "", policy), "'budget-kbps' must be 0: only a node with 'protocol.view: partial'");
         assertRefused(CommandRun.with(Map.of(), "dev", "--for=1", "--api-port=0", policy), "'budget-kbps' must be 0");
     }
 
