@@ -5,7 +5,7 @@ import java.util.stream.IntStream;
 
 /** Gives each link in turn to the peer that leaves the least sum of distances to the landmarks, as landmarks.py does. */
 public record Landmarks() implements WiringPolicy {
-    public Reads reads(int k) { return Reads.of(Reads.Input.LANDMARKS, Reads.Input.IN_LINKS, Reads.Input.PARTNER_COSTS).with(Reads.Input.SAMPLE, 40); }
+    public Reads reads(int k) { return Reads.of(Reads.Input.LANDMARKS, Reads.Input.IN_LINKS, Reads.Input.PARTNER_COSTS).with(Reads.Input.SAMPLE, 60); }
     public LinkUse linkUse() { return LinkUse.BOTH_WAYS; }
     public Connectivity connectivity() { return Connectivity.SELFISH; }
     public Wiring choose(WiringProblem problem) {

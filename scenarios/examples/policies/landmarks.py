@@ -3,7 +3,7 @@
 import math
 from typing import Any
 
-reads = {"sample": 40, "landmarks": 64, "in_links": True, "partner_costs": True}
+reads = {"sample": 60, "landmarks": 64, "in_links": True, "partner_costs": True}
 both_ways = True
 ring = False
 

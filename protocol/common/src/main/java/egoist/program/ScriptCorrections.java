@@ -20,7 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class ScriptCorrections {
     /** The inputs that a node's peer lacks unless it was built for them. */
     private static final List<Input> NEED_NEW_PEER = Stream.concat(
-                    InputTraits.from(InputTraits.Source.MESSAGES, InputTraits.Source.NONE), Stream.of(Input.GROUPS))
+                    InputTraits.from(InputTraits.Source.MESSAGES, InputTraits.Source.NONE),
+                    Stream.of(Input.GROUPS, Input.LANDMARKS, Input.UPTIME))
             .toList();
 
     /** The parts of a script's description that do not affect how a peer is constructed. */

@@ -7,9 +7,9 @@ import java.util.Arrays;
 
 /**
  * Chooses the reference peers (<em>landmarks</em>) by which a peer rates possible neighbours during one search of the
- * policy {@code bounded-best-response}, or of a policy that reads the input {@code landmarks}. A peer's <em>vector</em> holds its distances to the landmarks, but different
- * vectors may have different landmarks. This class therefore picks one vector as the <em>reference</em>, and only its
- * landmarks count.
+ * policy {@code bounded-best-response}, or of a policy that reads the input {@code landmarks}. A peer's <em>vector</em>
+ * holds its distances to the landmarks, but different vectors may have different landmarks. This class therefore picks
+ * one vector as the <em>reference</em>, and only its landmarks count.
  *
  * <p>The reference is normally the choosing peer's own vector. All peers recompute their vectors periodically, and
  * another peer's vector becomes the reference if it comes from a later period. It also becomes the reference if its

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Records how long each of a peer's links has been open, how long the peer has known each possible neighbour, and
- * how long those peers say that they have been running. Some neighbour selection policies read these times. Before such a policy runs, this class copies the times and the peer's
- * current links into a {@link LinkFacts} snapshot.
+ * Records how long each of a peer's links has been open, how long the peer has known each possible neighbour, and how
+ * long those peers say that they have been running. Some neighbour selection policies read these times. Before such a
+ * policy runs, this class copies the times and the peer's current links into a {@link LinkFacts} snapshot.
  */
 final class LocalFacts {
     private static final int LINKED = NeighbourLinks.OPEN | NeighbourLinks.INCOMING;

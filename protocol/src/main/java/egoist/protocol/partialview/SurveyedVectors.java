@@ -7,6 +7,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.LandmarkDistances;
 import egoist.protocol.policy.ProblemBuilder;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /**
@@ -48,7 +49,7 @@ final class SurveyedVectors {
             rows[id] = Arrays.stream(row).asLongStream().toArray();
         }
         return new LandmarkDistances(
-                reference.length, IntStream.range(0, peers.length).toArray(), id -> rows[id]);
+                reference.length, IntStream.range(0, peers.length).toArray(), new LandmarkDistances.Reported(rows));
     }
 
     /** Updates this peer's vector to the links that it has chosen. */
@@ -66,6 +67,37 @@ final class SurveyedVectors {
         } else {
             own.correct(vector);
         }
+    }
+
+    /**
+     * Returns the slot of the candidate that gives the least sum of distances in place of one of this peer's links, or
+     * -1 if there is none.
+     */
+    int mostPromising(Inquiry inquiry, BitSet excluded) {
+        long[] reference = choice(inquiry).reference();
+        int[] neighbours = table.carrying();
+        int[][] withoutOne = Arrays.stream(table.peers(NeighbourLinks.OPEN))
+                .mapToObj(closed ->
+                        Arrays.stream(neighbours).filter(peer -> peer != closed).toArray())
+                .map(rest -> over(rest, inquiry, reference))
+                .toArray(int[][]::new);
+        int best = -1;
+        long least = Long.MAX_VALUE;
+        for (int slot = excluded.nextClearBit(0); slot < inquiry.size(); slot = excluded.nextClearBit(slot + 1)) {
+            if (inquiry.reply(slot) == null || table.find(inquiry.peer(slot)) >= 0) {
+                continue;
+            }
+            int[] offer = offer(inquiry.peer(slot), inquiry.cost(slot), inquiry, reference);
+            for (int[] rest : withoutOne) {
+                long sum = 0;
+                for (int i = 0; i < offer.length; i++) {
+                    sum += Math.min(rest[i], offer[i]);
+                }
+                best = sum < least ? slot : best;
+                least = Math.min(least, sum);
+            }
+        }
+        return best;
     }
 
     private LandmarkChoice choice(Inquiry inquiry) {

@@ -16,7 +16,8 @@
  *   <li>{@code DistanceVector} finds the distances to a few reference peers (<em>landmarks</em>), for the policy
  *       {@code bounded-best-response}. {@code PackedVectors} compresses those distances, and {@code LandmarkChoice}
  *       picks the landmarks of a search.
- *   <li>{@code SurveyedVectors} gives those distances to other policies that read them.
+ *   <li>{@code SurveyedVectors} gives those distances to other policies that read them, and {@code Leads} finds their
+ *       further candidates.
  *   <li>{@code NearestPeers} holds the nearest peers found so far, for policies that link to nearby peers.
  *   <li>{@code Inquiry} tracks the requests that the peer sends to possible neighbours before it chooses its links, and
  *       their replies.

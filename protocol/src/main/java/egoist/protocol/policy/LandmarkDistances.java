@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -22,15 +21,36 @@ import java.util.stream.IntStream;
  * @param peers the peers whose distances are known
  * @param rows gives the distances of the peer at an index of {@code peers}, with {@link #FAR} for a missing path
  */
-public record LandmarkDistances(int count, int[] peers, IntFunction<long[]> rows) {
+public record LandmarkDistances(int count, int[] peers, Rows rows) {
     /** The distance to a landmark that is out of reach. It is finite, so that sums of distances can still be compared. */
     public static final int FAR = PathAlgebra.MAX_LINK_COST;
 
     /** The distances of an overlay that has no landmarks yet. */
-    public static final LandmarkDistances NONE = new LandmarkDistances(0, new int[0], index -> new long[0]);
+    public static final LandmarkDistances NONE = new LandmarkDistances(0, new int[0], new Reported(new long[0][]));
 
     /** The time after which a peer with a full view elects other landmarks: as many epochs of a minute as elsewhere. */
     private static final long PERIOD_MICROS = LandmarkVectors.PERIOD * 60_000_000L;
+
+    /** The distances of each peer. This is no function, because a checkpoint must know all classes that a problem can hold. */
+    public sealed interface Rows {
+        long[] at(int index);
+    }
+
+    /** Distances that the peers have sent. */
+    public record Reported(long[][] rows) implements Rows {
+        @Override
+        public long[] at(int index) {
+            return rows[index];
+        }
+    }
+
+    /** Distances of all members, which stay packed until a policy reads them. */
+    private record Computed(LandmarkVectors vectors, int[] members) implements Rows {
+        @Override
+        public long[] at(int index) {
+            return vectors.lengths(members[index], FAR);
+        }
+    }
 
     /**
      * Computes the distances of all members of an overlay.
@@ -57,7 +77,7 @@ public record LandmarkDistances(int count, int[] peers, IntFunction<long[]> rows
         LandmarkVectors vectors = new LandmarkVectors(overlay.peers(), Math.min(count, members.length));
         int[] elected = LandmarkVectors.elect(vectors.landmarks(), members.length, index -> members[index], period);
         vectors.spread(table, elected, meanLength, workers);
-        return new LandmarkDistances(elected.length, members, index -> vectors.lengths(members[index], FAR));
+        return new LandmarkDistances(elected.length, members, new Computed(vectors, members));
     }
 
     /** Computes the distances from the links of a problem, as a peer with a full view does for each decision. */
@@ -105,7 +125,7 @@ public record LandmarkDistances(int count, int[] peers, IntFunction<long[]> rows
             index++;
         }
         if (index < peers.length) {
-            return rows.apply(index);
+            return rows.at(index);
         }
         long[] unknown = new long[count];
         Arrays.fill(unknown, FAR);

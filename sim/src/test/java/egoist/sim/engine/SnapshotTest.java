@@ -218,6 +218,43 @@ class SnapshotTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"full", "partial"})
+    void keepsDistancesToLandmarksAndUptimes(String view) throws IOException {
+        PeerConfig config = Simulations.config(DeclaredPolicy.of(new Surveying()), Map.of("view", view, "epoch", "2s"));
+        Plane plane = new Plane(PEERS, 7, 0.02);
+        Setting setting = new Setting(config, PEERS, plane, plane, new SeedStreams(1), options(1, 1));
+        try (Simulator simulator = new Simulator(setting)) {
+            simulator.run(100 * SECOND);
+            try (Simulator copy = resumed(setting, bytes(simulator, setting))) {
+                copy.run(110 * SECOND);
+                simulator.run(110 * SECOND);
+                assertEquals(simulator.traffic().bits(), copy.traffic().bits());
+                assertEquals(simulator.traceHash(), copy.traceHash());
+            }
+        }
+    }
+
+    /** Replaces its links by ones that depend on all distances and uptimes that it reads. */
+    private record Surveying() implements WiringPolicy {
+        @Override
+        public Reads reads(int degree) {
+            return Reads.of(Input.LANDMARKS, Input.UPTIME).with(Input.SAMPLE, 40);
+        }
+
+        @Override
+        public Wiring choose(WiringProblem problem) {
+            Observed observed = problem.observed();
+            long seed = observed.landmarks().entrySet().stream()
+                    .mapToLong(each -> Arrays.hashCode(each.getValue()) + observed.uptimeMicros(each.getKey()))
+                    .sum();
+            int[] pool = problem.linkable();
+            int count = Math.min(pool.length, problem.degree());
+            RandomSample.draw(pool, 0, count, pool.length, new SplitMix64(seed));
+            return Wiring.of(Arrays.copyOf(pool, count));
+        }
+    }
+
     @Test
     void keepsTheObservationsOfAPendingDecision() throws IOException {
         Setting setting = setting(DeclaredPolicy.of(new Ageing()), 1, 1);

@@ -144,7 +144,7 @@ class LandmarksInputTest {
         String source = Files.readString(EXAMPLES.resolve("Landmarks.java"));
         runs.write(
                 "Few.java",
-                source.replace("Landmarks()", "Few()").replace(", 40)", ", 40).with(Reads.Input.LANDMARKS, 2)"));
+                source.replace("Landmarks()", "Few()").replace(", 60)", ", 60).with(Reads.Input.LANDMARKS, 2)"));
         String policies =
                 example("Landmarks.java", "java") + ", " + example("Landmarks.java", "limited, budget-kbps: 1.2")
                         + ", {policy: Few.java, most-links: 10, as: few}";
