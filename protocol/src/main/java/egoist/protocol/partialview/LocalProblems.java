@@ -59,8 +59,8 @@ final class LocalProblems {
     /** Null unless the policy talks. */
     final @Nullable Talker talker;
 
-    /** Null unless the driver runs the policy's rule for in-links. */
-    final @Nullable PendingScreens screens;
+    /** Null unless the driver runs the policy's rule for in-links, as only a real node does, so checkpoints omit it. */
+    final transient @Nullable PendingScreens screens;
 
     /** Null unless the policy reads the input {@code landmarks}. */
     final @Nullable SurveyedVectors vectors;

@@ -40,7 +40,7 @@ final class Talker {
     private final NeighbourLinks table;
     private final @Nullable LocalFacts facts;
     private final GlobalIds globalIds;
-    private final @Nullable PendingScreens screens;
+    private final transient @Nullable PendingScreens screens;
     final Mailbox mailbox = new Mailbox();
     private Memory memory = Memory.NONE;
 
