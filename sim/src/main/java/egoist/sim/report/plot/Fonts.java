@@ -10,11 +10,14 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Properties;
+import java.util.stream.Collectors;
 
 /**
  * Measures and draws text in a bundled font, so that images are the same on every machine and PDF files can embed the
- * font. Text with characters that the font lacks uses a system font.
+ * font. Text with characters that the font lacks uses a system font. A character that no font has is
+ * written as its code point, such as {@code <U+C11C>}.
  */
 final class Fonts {
     private static final String FILE = "/org/apache/pdfbox/resources/ttf/LiberationSans-Regular.ttf";
@@ -108,15 +111,26 @@ final class Fonts {
                 : new Font(Font.SANS_SERIF, Font.PLAIN, size);
     }
 
+    /** Replaces the characters that would be drawn as empty boxes. */
+    private static String legible(String text) {
+        Font font = font(text, 1);
+        return text.codePoints()
+                .mapToObj(each ->
+                        font.canDisplay(each) ? Character.toString(each) : String.format(Locale.ROOT, "<U+%04X>", each))
+                .collect(Collectors.joining());
+    }
+
     static double width(String text, int size) {
-        return font(text, size).getStringBounds(text, CONTEXT).getWidth();
+        String shown = legible(text);
+        return font(shown, size).getStringBounds(shown, CONTEXT).getWidth();
     }
 
     /** Draws text that starts at x, with its baseline at y. */
     static void write(Graphics2D graphics, String text, int size, double x, double y) {
         if (!text.isEmpty()) {
-            graphics.setFont(font(text, size));
-            graphics.drawString(text, (float) x, (float) y);
+            String shown = legible(text);
+            graphics.setFont(font(shown, size));
+            graphics.drawString(shown, (float) x, (float) y);
         }
     }
 

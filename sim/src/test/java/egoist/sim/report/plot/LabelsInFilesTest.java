@@ -1,5 +1,7 @@
 package egoist.sim.report.plot;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import java.awt.image.BufferedImage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -40,6 +42,20 @@ class LabelsInFilesTest {
             "a---b",
             "\\input{x}",
             "é".repeat(60));
+
+    /** No font has these two code points, which Unicode keeps unassigned. */
+    @Test
+    void aLetterThatNoFontHasIsDrawnAsItsCode() {
+        Fonts.load();
+        assertArrayEquals(drawn("a<U+FDD0>"), drawn("a" + Character.toString(0xFDD0)));
+        assertEquals(Fonts.width("<U+FDD1>", 12), Fonts.width(Character.toString(0xFDD1), 12));
+    }
+
+    private static int[] drawn(String text) {
+        BufferedImage image = new BufferedImage(100, 20, BufferedImage.TYPE_INT_RGB);
+        Fonts.write(image.createGraphics(), text, 12, 0, 15);
+        return image.getRGB(0, 0, 100, 20, null, 0, 100);
+    }
 
     @Test
     void fileNamesAreDistinctAndAscii() {
