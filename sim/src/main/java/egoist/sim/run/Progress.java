@@ -129,8 +129,7 @@ final class Progress implements AutoCloseable {
     synchronized void simulated(Simulation simulation, long nowMicros, long durationMicros, int before, int runs) {
         if (!quiet) {
             timeLeft.simulated(simulation, nowMicros, before, runs, clock.getAsDouble());
-            underway.reached(
-                    simulation.index(), "simulated", before * durationMicros + nowMicros, runs * durationMicros);
+            underway.reached(simulation.index(), (before + (double) nowMicros / durationMicros) / runs);
             report();
         }
     }
@@ -139,7 +138,7 @@ final class Progress implements AutoCloseable {
     synchronized void spread(Simulation simulation, long nowMicros, long durationMicros) {
         if (!quiet) {
             timeLeft.spread(simulation, (double) nowMicros / durationMicros, clock.getAsDouble());
-            underway.reached(simulation.index(), "simulated", nowMicros, durationMicros);
+            underway.reached(simulation.index(), (double) nowMicros / durationMicros);
             report();
         }
     }
@@ -148,7 +147,7 @@ final class Progress implements AutoCloseable {
     synchronized void ranLive(Simulation simulation, long nowMicros, long durationMicros) {
         if (!quiet) {
             timeLeft.at(simulation, (double) nowMicros / durationMicros);
-            underway.reached(simulation.index(), "ran", nowMicros, durationMicros);
+            underway.reached(simulation.index(), (double) nowMicros / durationMicros);
             report();
         }
     }

@@ -118,13 +118,13 @@ class ProgressTest {
     }
 
     @Test
-    void theLineMovesWithinASimulatedSecondAndStaysAwayOnceClosed() {
+    void theLineMovesWithinASimulationAndStaysAwayOnceClosed() {
         Progress progress = progress(80, "cost", false);
         progress.began(slow);
         assertTrue(screen().get(0).endsWith(" min left; preparing"), err::toString);
         now = 1;
-        progress.simulated(slow, 430_000, 3_600_000_000L, 0, 1);
-        assertTrue(screen().get(0).endsWith(" min left; simulated 0.43 of 3600 s"), err::toString);
+        progress.simulated(slow, 79_000_000, 3_600_000_000L, 0, 1);
+        assertTrue(screen().get(0).endsWith(" min left; at 2 %"), err::toString);
         progress.close();
         now = 2;
         progress.report();
