@@ -212,7 +212,7 @@ def first_command(reader: Reader, text: str) -> None:
     printed = reader.run("server", f"{IN_TERMINAL} {simulate}")
     require(shown in printed, f"the page shows another output; run scenarios/readme.sh\n{printed}")
     require("note:" not in printed, f"the first result has a note:\n{printed}")
-    require(" left; simulated " in printed or "already finished" in printed, f"the run shows no progress:\n{printed}")
+    require(" left; at " in printed or "already finished" in printed, f"the run shows no progress:\n{printed}")
     require((ROOT / re.findall(r"`(results/\S+)`", text)[0]).is_file(), "the report is not where the page says")
 
 
@@ -242,7 +242,8 @@ def readme(reader: Reader, text: str) -> None:
     build, benchmark, paper = BLOCK.findall(core)[0][2].splitlines()
     require(build == "./mvnw -DskipTests package", f"the benchmark needs another build than CI has made: {build}")
     require("us/op" in reader.run("server", benchmark), "the benchmark measures nothing")
-    require("best-response is significantly best in 7" in reader.run("server", paper), "the paper's result does not repeat")
+    wins = re.search(r"(?m)^best-response( +\S+\*){7}", reader.run("server", paper))
+    require(wins is not None, "the paper's result does not repeat")
 
 
 def enter(reader: Reader, commands: str) -> None:

@@ -173,8 +173,12 @@ final class CompareCommand implements Callable<Integer> {
         boolean stored = second == null && !asked.given() && !ranking && tolerance.share() == 0;
         Optional<AdviceText> advice = stored ? AdviceText.of(first) : Optional.empty();
         ChangeLists changes = stored ? new ChangeLists(first) : ChangeLists.NONE;
-        advice.ifPresentOrElse(given -> printWithVerdict(result, given, changes), () -> print(result, differences));
-        printChanges(changes);
+        if (advice.isPresent()) {
+            printWithVerdict(result, advice.get(), changes);
+        } else {
+            print(result, differences);
+            printChanges(changes);
+        }
         NoVerdict.of(first).filter(why -> stored).ifPresent(this::say);
         if (!isGate()) {
             return ExitCodes.OK;
@@ -379,12 +383,14 @@ final class CompareCommand implements Callable<Integer> {
             fields.put(AdviceText.FIELD, advice.json());
             out.print(ComparisonTable.json(result, fields));
         } else if (format == ResultTable.Format.TABLE && !details) {
-            out.print(
-                    advice.table(columns) + BriefNotes.ofNoEffect(result.limits(), columns) + advice.closing(columns));
+            out.print(new RankingTable(result).brief(true, columns)
+                    + BriefNotes.ofNoEffect(result.limits(), columns)
+                    + changes.text(columns) + "\n" + advice.closing(columns));
         } else {
             print(result, false);
+            printChanges(changes);
             if (format != ResultTable.Format.CSV) {
-                out.print(format == ResultTable.Format.MARKDOWN ? advice.markdown() : advice.closing(columns));
+                out.print(format == ResultTable.Format.MARKDOWN ? advice.markdown() : "\n" + advice.closing(columns));
             }
         }
         out.flush();

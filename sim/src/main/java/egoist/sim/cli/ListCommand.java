@@ -20,6 +20,8 @@ import egoist.sim.churn.ChurnModel;
 import egoist.sim.network.LatencyModel;
 import egoist.sim.policy.PolicyProfile;
 import egoist.sim.program.OwnPrograms;
+import egoist.sim.report.Paragraphs;
+import egoist.sim.report.compare.RankingTable;
 import egoist.sim.run.ShippedScenarios;
 import egoist.sim.scenario.ScenarioRegistries;
 import java.io.PrintWriter;
@@ -44,7 +46,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
         name = "list",
-        description = "Lists policies, metrics, models, faults, forwarding rules or scenarios, one per line.",
+        description = "Lists policies, metrics, models, faults, forwarding rules or scenarios.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -72,7 +74,7 @@ final class ListCommand implements Callable<Integer> {
         rules
     }
 
-    @Parameters(index = "0", paramLabel = "WHAT", description = "${COMPLETION-CANDIDATES}")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "WHAT", description = "${COMPLETION-CANDIDATES}")
     private Kind kind = Kind.policies;
 
     @Parameters(
@@ -93,6 +95,10 @@ final class ListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (!spec.commandLine().getParseResult().hasMatchedPositional(0)) {
+            throw new UserError("name what to list: "
+                    + Stream.of(Kind.values()).map(Kind::name).collect(Collectors.joining(", ")));
+        }
         List<Line> lines = file == null ? lines() : named(file);
         Listing listing = new Listing(
                 kind.name(),
@@ -115,17 +121,23 @@ final class ListCommand implements Callable<Integer> {
                 .toList();
     }
 
-    /** Formats a whole list. The parameters that all policies share are given only once. */
+    /** Formats a whole list. The policies are too many for a screen, so only the first are described, and briefly. */
     private String forNewcomers(List<Line> lines, int columns) {
         if (kind != Kind.policies) {
             return table(kind == Kind.scenarios ? divided(lines, FIRST_SCENARIOS) : lines, columns);
         }
+        int width = RankingTable.orUsual(columns);
         Registry<WiringPolicy> policies = ScenarioRegistries.standard().policies();
-        List<String> common =
-                new ArrayList<>(parameters(policies.entries().iterator().next()));
-        policies.entries().forEach(policy -> common.retainAll(parameters(policy)));
-        return table(divided(of(policies, common), firstPolicies()), columns) + "\n"
-                + Terminal.fitted("every policy also takes " + common, columns, 0) + "\n";
+        List<Line> first = firstPolicies().stream()
+                .map(name -> new Line("", name, policies.get(name).description().split(";", 2)[0]))
+                .toList();
+        String further = policies.names().stream()
+                .filter(name -> !firstPolicies().contains(name))
+                .collect(Collectors.joining(", ", "Further policies: ", "\n"));
+        return Paragraphs.blocks(
+                table(first, width),
+                Terminal.fitted(
+                        further + "'egoist sim list policies NAME' describes one, with its parameters.\n", width, 2));
     }
 
     private static List<String> parameters(Registry.Entry<?> entry) {
@@ -233,15 +245,9 @@ final class ListCommand implements Callable<Integer> {
     }
 
     private static List<Line> of(Registry<?> registry) {
-        return of(registry, List.of());
-    }
-
-    private static List<Line> of(Registry<?> registry, List<String> omitted) {
         List<Line> lines = new ArrayList<>();
         for (Registry.Entry<?> entry : registry.entries()) {
-            String parameters = parameters(entry).stream()
-                    .filter(name -> !omitted.contains(name))
-                    .collect(Collectors.joining(", "));
+            String parameters = String.join(", ", parameters(entry));
             lines.add(new Line(
                     registry.kind(),
                     entry.name(),

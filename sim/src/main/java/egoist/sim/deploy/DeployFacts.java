@@ -108,11 +108,13 @@ public final class DeployFacts {
         RunningPolicy.of(overlay, scenario.policies()).ifPresent(row -> {
             running.put("row_policy", row.entry().label());
             running.put("row_k", row.degree());
+            // A node never gives up its link in the ring, so waiting does not bring the links of a simulation.
             running.put(
                     "adapts",
-                    PolicyProfile.orOwn(row.entry().name())
-                                    .knows(row.entry().selection().values())
-                            != Knowledge.MEMBERS);
+                    row.entry().made().connectivity() != WiringPolicy.Connectivity.RING
+                            && PolicyProfile.orOwn(row.entry().name())
+                                            .knows(row.entry().selection().values())
+                                    != Knowledge.MEMBERS);
         });
         return running;
     }
@@ -127,6 +129,9 @@ public final class DeployFacts {
         String difference = NodeDifferences.obstacle(entry.name(), policy, k);
         if (!difference.isEmpty()) {
             return difference;
+        }
+        if (RunningPolicy.becomesBareRing(policy, k, overlay.size())) {
+            return "becomes a bare ring on nodes with k = " + k;
         }
         if (RunningPolicy.isBothWays(policy)
                 && PolicyDecorator.unwrap(policy) instanceof SeeksAllPaths

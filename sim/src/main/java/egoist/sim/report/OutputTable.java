@@ -14,13 +14,11 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -137,27 +135,18 @@ public final class OutputTable<T> {
         keys = fields.size();
     }
 
-    /**
-     * Returns the table for a terminal of some width, or for a pipe. It has borders if they fit, and ends in a newline
-     * like the other formats.
-     */
+    /** Returns the table for a terminal of some width, or for a pipe. It ends in a newline like the other formats. */
     public String terminal(int columns) {
-        String bordered = bordered();
-        if (columns == Terminal.NONE || fits(bordered.lines().toList(), columns)) {
-            return bordered;
-        }
-        return plain(columns);
+        // A second line of headings is easier to read than a table in two parts.
+        boolean stacked = !fitsOneLineOfHeadings(columns) && fits(columns);
+        return String.join(
+                        "\n",
+                        plain(stacked ? headingsInTwoLines() : List.of(headings()))
+                                .lines(columns, keys)) + "\n";
     }
 
-    /** Returns the table without borders for a terminal of some width, followed by an empty line. */
-    public String plain(int columns) {
-        Columns plain = plain(List.of(headings()));
-        if (!fits(plain.lines(), columns)) {
-            // A second line of headings is easier to read than a table in two parts.
-            Columns stacked = plain(headingsInTwoLines());
-            plain = fits(stacked.lines(), columns) ? stacked : plain;
-        }
-        return String.join("\n", plain.lines(columns, keys)) + "\n\n";
+    public boolean fitsOneLineOfHeadings(int columns) {
+        return columns == Terminal.NONE || fits(plain(List.of(headings())).lines(), columns);
     }
 
     /** Returns whether {@link #terminal} prints the table in one part. */
@@ -190,25 +179,6 @@ public final class OutputTable<T> {
             lower.add(heading.substring(end).strip());
         }
         return List.of(upper, lower);
-    }
-
-    private String bordered() {
-        List<List<String>> cells = rows.stream().map(this::cells).toList();
-        int[] widths = headings().stream().mapToInt(TextWidth::of).toArray();
-        cells.forEach(row -> Arrays.setAll(widths, i -> Math.max(widths[i], TextWidth.of(row.get(i)))));
-        String rule = Arrays.stream(widths).mapToObj("-"::repeat).collect(Collectors.joining("-+-", "+-", "-+\n"));
-        String body = cells.stream().map(row -> borderedRow(row, widths, false)).collect(Collectors.joining());
-        return rule + borderedRow(headings(), widths, true) + rule + body + rule;
-    }
-
-    private String borderedRow(List<String> cells, int[] widths, boolean centred) {
-        StringJoiner line = new StringJoiner(" | ", "| ", " |\n");
-        for (int i = 0; i < widths.length; i++) {
-            int free = widths[i] - TextWidth.of(cells.get(i));
-            int before = centred ? free / 2 : fields.get(i).alignedRight ? free : 0;
-            line.add(" ".repeat(before) + cells.get(i) + " ".repeat(free - before));
-        }
-        return line.toString();
     }
 
     public String markdown() {

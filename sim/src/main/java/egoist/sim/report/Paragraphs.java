@@ -2,6 +2,8 @@ package egoist.sim.report;
 
 import egoist.cli.Terminal;
 import java.util.Collection;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Wraps paragraphs of text at the width of a terminal, with a hanging indent. */
 public final class Paragraphs {
@@ -22,5 +24,10 @@ public final class Paragraphs {
                     .append('\n');
         }
         return text.toString();
+    }
+
+    /** Joins texts that end in a newline, with an empty line between them. Empty texts are left out. */
+    public static String blocks(String... texts) {
+        return Stream.of(texts).filter(text -> !text.isEmpty()).collect(Collectors.joining("\n"));
     }
 }

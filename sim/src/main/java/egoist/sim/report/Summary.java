@@ -60,6 +60,16 @@ public final class Summary {
             this(policy, degree, peers, metric, cost, ratio, figures, point, Map.of());
         }
 
+        /**
+         * Returns the policy and the setting.
+         *
+         * @hidden
+         */
+        @Internal
+        public Treatment treatment() {
+            return new Treatment(policy, degree, peers, metric, point);
+        }
+
         /** Returns the mean number of peers that opened a link in an epoch. */
         public double rewiredPeersPerEpoch() {
             return value(ResultColumn.REWIRED);

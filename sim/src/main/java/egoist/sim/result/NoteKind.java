@@ -35,6 +35,8 @@ public enum NoteKind {
     // The compared values
     /** A shortfall in delivery fails a comparison although it is not significant. */
     FAILING_SHORTFALL,
+    /** The order of the means may mislead, in a way that no column shows. */
+    DOUBTFUL_ORDER,
     NO_PATH,
     UNSETTLED,
     SMALL_PENALTY,

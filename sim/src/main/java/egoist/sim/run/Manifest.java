@@ -11,6 +11,8 @@ import egoist.sim.experiment.Simulation;
 import egoist.sim.input.ReadSummary;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.report.Treatment;
+import egoist.sim.report.compare.OverlayRows;
+import egoist.sim.report.compare.StudyFacts;
 import egoist.sim.report.results.FolderModes;
 import egoist.sim.report.results.ManifestPaths;
 import egoist.sim.report.results.MessageAdvice;
@@ -19,7 +21,6 @@ import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.RunPeriod;
 import egoist.sim.report.results.StoredFailures;
 import egoist.sim.report.text.PolicyNotes;
-import egoist.sim.report.whatif.AdviceText;
 import egoist.sim.report.whatif.NoVerdict;
 import egoist.sim.result.ComparisonSettings;
 import egoist.sim.result.Note;
@@ -258,6 +259,7 @@ public final class Manifest {
         document.put("network_unused", unusedNetwork);
         document.put("churn", recorded ? "" : ChurnText.of(sweep.scenarios().values()));
         document.put("axes", sweep.axes());
+        document.put(StudyFacts.CHOICES, sweep.choices());
         sweep.comparison().ifPresent(comparison -> document.put(ComparisonSettings.KEY, comparison.values()));
         document.put(ComparisonSettings.DEFAULT_FIGURE, defaultFigure);
         if (sweep.scenarios().values().stream().allMatch(point -> point.mode() == scenario.mode())) {
@@ -289,7 +291,7 @@ public final class Manifest {
                     RecordingPolicies.labels(sweep.scenarios().values()));
         }
         deployFacts.ifPresentOrElse(
-                facts -> document.put(AdviceText.FACTS, facts),
+                facts -> document.put(OverlayRows.FACTS, facts),
                 () -> DeployFacts.whyNone(sweep).ifPresent(reason -> document.put(NoVerdict.FIELD, reason)));
         document.put("only", spec.only());
         document.put("shard", spec.shard() == null ? "" : spec.shard().toString());

@@ -83,33 +83,36 @@ public final class RunOutput {
     }
 
     /**
-     * Returns the recommendation that ends the output about a real overlay, or why there is none, and then any list of
-     * changes; empty for other studies.
+     * Returns any list of changes, and then the recommendation that ends the output about a real overlay, or why there
+     * is none; empty for other studies.
      */
     public String verdict() {
-        return advice.map(each -> each.closing(columns))
+        return changes.text(columns)
+                + advice.map(each -> "\n" + each.closing(columns))
                         .or(() -> noVerdict.map(why -> AdviceText.wrapped(List.of(why), columns)))
-                        .orElse("")
-                + changes.text(columns);
+                        .orElse("");
     }
 
     public String table(List<String> policyNotes) {
         if (table.isEmpty()) {
-            return (rows.isEmpty() ? "" : NO_RANKING + furtherTables()) + BriefNotes.of(limits, columns);
+            return Paragraphs.blocks(rows.isEmpty() ? "" : NO_RANKING, furtherTables(), BriefNotes.of(limits, columns));
         }
         if (details) {
             return table.get()
-                    .detailed(furtherTables() + Paragraphs.fitted(furtherNotes(policyNotes), columns), columns);
-        }
-        if (advice.isPresent()) {
-            return advice.get().table(columns) + furtherTables() + BriefNotes.ofNoEffect(limits, columns);
+                    .detailed(
+                            Paragraphs.blocks(furtherTables(), Paragraphs.fitted(furtherNotes(policyNotes), columns)),
+                            columns);
         }
         ComparisonResult ranking = result.orElseThrow();
-        return table.get().brief(false, columns)
-                + (ranking.isDefault()
-                        ? furtherTables()
-                        : ModeTables.ofLive(run.modes(), ranking.comparison().by(), columns))
-                + table.get().closing(columns);
+        String further = ranking.isDefault()
+                ? furtherTables()
+                : ModeTables.ofLive(run.modes(), ranking.comparison().by(), columns);
+        return Paragraphs.blocks(
+                table.get().brief(false, columns),
+                further,
+                advice.isPresent()
+                        ? BriefNotes.ofNoEffect(limits, columns)
+                        : table.get().closing(columns));
     }
 
     /** Returns the notes on the columns that the summary adds, and those on the policies that the ranking lacks. */
@@ -127,9 +130,9 @@ public final class RunOutput {
         return table.map(each -> each.print(true, true, details, columns))
                         .orElseGet(() -> NO_RANKING + RankingTable.belowMarkdown(rankingNotes()))
                 + ModeTables.of(run.modes(), ResultTable.Format.MARKDOWN, columns)
+                + changes.markdown()
                 + advice.map(AdviceText::markdown).orElse("")
-                + noVerdict.map(why -> "\n" + why + "\n").orElse("")
-                + changes.markdown();
+                + noVerdict.map(why -> "\n" + why + "\n").orElse("");
     }
 
     public String csv() {
@@ -144,16 +147,21 @@ public final class RunOutput {
         return ResultTable.json(rows, fields);
     }
 
-    /** Returns the tables of the groups, of the measures and of the modes. */
+    /** Returns the tables of the groups, of the measures and of the modes. A sweep leaves the first two to {@code --details}. */
     private String furtherTables() {
+        String modes = ModeTables.of(run.modes(), ResultTable.Format.TABLE, columns);
+        if (!details && result.filter(each -> each.settings().size() > 1).isPresent()) {
+            return modes;
+        }
         List<MeasureSummary.Row> measures = run.measures(reference).stream()
                 .filter(row -> details
                         || !Outcomes.find(row.measure())
                                 .map(each -> ROUTINE.contains(each.source()))
                                 .orElse(false))
                 .toList();
-        return GroupTable.of(GroupSummary.shown(new ResultFolder(run.directory())), details, columns)
-                + MeasureTable.of(measures, columns)
-                + ModeTables.of(run.modes(), ResultTable.Format.TABLE, columns);
+        return Paragraphs.blocks(
+                GroupTable.of(GroupSummary.shown(new ResultFolder(run.directory())), details, columns),
+                MeasureTable.of(measures, columns),
+                modes);
     }
 }

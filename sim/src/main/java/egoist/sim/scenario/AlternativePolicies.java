@@ -26,7 +26,7 @@ import java.util.TreeSet;
  *
  * <ul>
  *   <li>If the scenario sets {@code k}, the number of links per peer, to {@code today}, each policy gets as many links
- *       per peer as the real overlay has.
+ *       per peer as the real overlay has. A policy that nodes could not follow with so few links is left out.
  *   <li>If the real links carry traffic in both directions, the experiment runs the policies that the scenario lists
  *       under {@code today-both-ways}, instead of those under {@code policies}.
  *   <li>The policy that the real nodes run is added to the experiment.
@@ -149,7 +149,10 @@ record AlternativePolicies(PresentOverlay overlay) {
         for (Scenario.Chosen<WiringPolicy> policy : policies) {
             // A user's program is not asked, because 'merge' must find its simulations without starting the program.
             boolean bothWays = policy.selection().program() == null && RunningPolicy.isBothWays(policy.made());
-            degrees.put(policy.label(), new TreeSet<>(matched ? List.of(degree(bothWays)) : scenario.degrees()));
+            boolean misleads = bothWays && RunningPolicy.becomesBareRing(policy.made(), degree(true), overlay.size());
+            degrees.put(
+                    policy.label(),
+                    new TreeSet<>(matched ? List.of(misleads ? 0 : degree(bothWays)) : scenario.degrees()));
         }
         RunningPolicy.of(overlay, policies).ifPresent(running -> {
             if (!policies.contains(running.entry())) {

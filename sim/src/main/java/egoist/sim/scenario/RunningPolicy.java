@@ -60,6 +60,15 @@ public record RunningPolicy(Scenario.Chosen<WiringPolicy> entry, int degree) {
     }
 
     /**
+     * Returns whether nodes would replace all links of a policy by the ring that repairs a split overlay. With one
+     * two-way link for each node, the overlay splits for a moment while they choose, and they keep the ring from then
+     * on. Mode game does not show that, because its peers choose one after another. Among three, the ring is a mesh.
+     */
+    public static boolean becomesBareRing(WiringPolicy policy, int k, int members) {
+        return policy.connectivity() == WiringPolicy.Connectivity.RING && isBothWays(policy) && k < 4 && members > 3;
+    }
+
+    /**
      * Returns the k that gives a simulated peer the links of a node. A node accepts a k that its overlay is too small for,
      * but a scenario does not. Two-way links count twice, and only the simulator lets some peers open a further one for
      * an odd k.

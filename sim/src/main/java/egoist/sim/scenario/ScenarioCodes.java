@@ -136,7 +136,7 @@ public final class ScenarioCodes {
         cannot measure an emulated bandwidth, and their connections neither reorder nor repeat messages. With partial views,
         each peer has a UDP socket. It cannot be behind a NAT or have a limited rate, it drops repeated datagrams, and a published
         message must fit into one datagram. The error gives the reason. Remove the setting, or remove live from 'mode'.
-        'egoist sim list policies' marks the policies that cannot run live.\
+        'egoist sim list policies NAME' says if a policy cannot run live.\
         """);
 
     /**

@@ -29,6 +29,15 @@ public record Sweep(Scenario base, Map<Point, Scenario> scenarios) {
         return base.axes().stream().map(Axis::name).toList();
     }
 
+    /** Returns the axes that vary a policy or a forwarding rule. The others describe the problem, or have a price, as k does. */
+    public List<String> choices() {
+        return base.axes().stream()
+                .filter(axis ->
+                        axis.key().matches("(policies|groups\\.[^.]+\\.policy|messages.*\\.forwarding)([.\\[].*)?"))
+                .map(Axis::name)
+                .toList();
+    }
+
     /** Returns what the scenario compares, if it says so. */
     public Optional<ComparisonSettings> comparison() {
         return new CompareBlock(this).comparison();

@@ -298,10 +298,10 @@ class BestChangesRunsTest {
 
     @ParameterizedTest
     @CsvSource({"one-way", "both-ways"})
-    void whatIfEndsWithTheListForOtherSoftware(String direction) throws IOException {
+    void whatIfNamesTheListForOtherSoftware(String direction) throws IOException {
         PlainChanges network = write(direction.equals("both-ways"), 1, 0.2);
         String said = whatIf("--set=today-links=" + direction).out();
-        assertTrue(said.matches("(?s).*\n *10  n\\d+ <?-> n\\d+ [^\n]*\n"), said);
+        assertTrue(said.matches("(?s).*\n *10  n\\d+ <?-> n\\d+ [^\n]*\n\n.*the 10 listed links .*"), said);
         assertCosts(network, rows("runs.csv", "today").get(0));
         assertEquals(11, replay(network, "best-changes").size());
         Files.writeString(

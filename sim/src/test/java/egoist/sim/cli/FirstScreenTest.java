@@ -54,9 +54,9 @@ class FirstScreenTest {
     }
 
     @Test
-    void itFitsAndEndsWithTheAnswerAndTheReport() {
+    void itFitsAndEndsWithTheTableAndTheReport() {
         assertTrue(screen.lines().count() <= 24, screen);
-        assertTrue(screen.matches("(?s).*Of 7 settings[^:]*\nreport: r/report.html\n"), screen);
+        assertTrue(screen.matches("(?s).*\nPath delay [^\n]*\n\npolicy .*\nreport: r/report.html\n"), screen);
         assertFalse(screen.matches("(?s).*(BR|at rest|bound).*"), screen);
     }
 
@@ -79,7 +79,7 @@ class FirstScreenTest {
                         .toArray(String[]::new))
                 .expect(0);
         for (String term : List.of("ratio to BR", "links", "at rest", "bound")) {
-            assertTrue(run.out().matches("(?s).*\\| +" + term + " +\\|.*\n" + term + ": .*"), run.out());
+            assertTrue(run.out().matches("(?s).*  " + term + "\\s.*\n" + term + ": .*"), run.out());
         }
         assertTrue(run.err().endsWith("report.html\n") && !run.out().contains("report.html"), run.err());
     }
@@ -89,7 +89,8 @@ class FirstScreenTest {
         assertTrue(shown(60, quickstart("--details")).contains("ratio to BR"));
         shown(60, "compare", folder.toString(), "--against=k-random");
         shown(40, "compare", folder.toString(), "--ranking");
-        shown(80, "list", "policies");
+        assertTrue(shown(80, "list", "policies").lines().count() <= 24);
+        assertTrue(Run.egoist("list").expect(2).err().contains("policies, metrics, models, faults, scenarios, rules"));
         String[] json = {"compare", folder.toString(), "--ranking", "--format=json"};
         assertTrue(Run.inTerminal(40, json)
                 .out()
@@ -109,10 +110,7 @@ class FirstScreenTest {
                         "--set=mode=game,protocol",
                         "--out=" + out)
                 .out();
-        assertTrue(
-                text.replaceAll("\\s+", " ").matches(".*k-random: the cost ranges from .*\\(mode = protocol\\).*")
-                        && !text.contains("winner"),
-                text);
+        assertTrue(text.contains("\npolicy \\ mode ") && !text.matches("(?s).*(winner|best|leads).*"), text);
     }
 
     @Test

@@ -75,7 +75,7 @@ class GuidesTest {
         prepare("first-study.md", 2);
         String output =
                 run("egoist sim run study.yaml --set network.latency.file=rtt.csv --set k=2 --out results/mine", 0);
-        assertTrue(output.contains("n = 5, k = 2, 5 seeds"), output);
+        assertTrue(output.contains("5 peers, k = 2, 5 seeds"), output);
     }
 
     @Test

@@ -253,14 +253,8 @@ class HabitsTest {
     }
 
     @Test
-    void onlyTheTableOfPoliciesGivesCommonParametersOnce() {
-        assertEquals(
-                1,
-                egoist("list", "policies")
-                        .out()
-                        .lines()
-                        .filter(line -> line.contains("budget-kbps"))
-                        .count());
+    void theParametersOfAPolicyAreListedOnRequest() {
+        assertTrue(egoist("list", "policies", "k-random").out().contains("budget-kbps"));
         assertTrue(egoist("list", "policies", "--format", "csv")
                 .out()
                 .lines()

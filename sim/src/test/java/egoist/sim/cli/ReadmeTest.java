@@ -45,7 +45,8 @@ class ReadmeTest {
         Run run = Run.inTerminal(80, "run", "../scenarios/quickstart.yaml", "--quiet", "--out", folder.toString());
 
         assertTrue(run.out().contains("""
-                Cost, by policy, in mode game (in ms, delay, n = 50, 10 seeds, less is better)
+                Path delay (ms): 50 peers, 10 seeds, mode game (less is better)
+
                 policy \\ k         2       3       4       5       6       7       8   max links
                 best-response   99.7*   81.1*   74.9*   72.3*   70.7*   69.8*   69.1*       9-21
                 k-closest      204.6   133.7   111.1   101.8    96.2    93.8    91.1        5-16

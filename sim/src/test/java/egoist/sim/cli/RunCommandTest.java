@@ -53,7 +53,7 @@ class RunCommandTest {
         Run outcome = run(out);
         assertEquals(ExitCodes.OK, outcome.code(), outcome.err());
         assertTrue(outcome.out().contains("\nbest-response "), outcome.out());
-        assertTrue(outcome.out().contains("? may be best"), "three seeds show no winner: " + outcome.out());
+        assertTrue(outcome.out().contains("* significantly best"), outcome.out());
         assertTrue(outcome.err().contains("30 simulations: 30 ok, 0 failed, 0 skipped"), outcome.err());
         assertEquals(1 + 10, Files.readAllLines(out.resolve("summary.csv")).size());
         assertEquals(1 + 30, Files.readAllLines(out.resolve("runs.csv")).size());
@@ -105,11 +105,7 @@ class RunCommandTest {
     void setOverridesUnderTheSameChecks() throws IOException {
         Run fine = run(folder.resolve("a"), "--set", "peers=20", "--set", "k=4", "--format", "csv", "--quiet");
         assertEquals(ExitCodes.OK, fine.code(), fine.err());
-        assertTrue(
-                fine.err()
-                        .matches(
-                                "note: the gap .*\n(  .*\n)*note: a ring that keeps all peers connected takes up to .*\n(  .*\n)*"),
-                fine.err());
+        assertEquals("", fine.err(), "a clear ranking needs no note");
         assertTrue(fine.out().lines().skip(1).allMatch(line -> line.contains(",4,20,delay,3,")), fine.out());
         Run wrong = run(folder.resolve("b"), "--set", "peers=ten", "--set", "polices=k-random");
         assertEquals(ExitCodes.USAGE, wrong.code());
@@ -159,7 +155,14 @@ class RunCommandTest {
     void longListsBeginWithAFewEntriesAndLoseNone() {
         String home = System.setProperty("egoist.home", "..");
         try {
-            assertBeginsWith(8, "policies", "balanced-best-response");
+            String policies = egoist("list", "policies").out();
+            assertTrue(policies.startsWith("balanced-best-response "), policies);
+            List<String> words = List.of(policies.split("[\\s,]+", -1));
+            egoist("list", "policies", "--format=csv")
+                    .out()
+                    .lines()
+                    .skip(1)
+                    .forEach(row -> assertTrue(words.contains(row.split(",", 3)[1]), row));
             assertBeginsWith(6, "scenarios", "scenarios/two-thousand.yaml");
         } finally {
             if (home == null) {
@@ -280,7 +283,7 @@ class RunCommandTest {
             "--set=k=2",
             "--out=" + folder
         };
-        assertTrue(egoist(command).expect(0).out().contains("n = 50,"));
+        assertTrue(egoist(command).expect(0).out().contains(" 50 peers,"));
 
         Run all = egoist("validate", command[1], command[2], "--set=peers=all");
         assertTrue(all.expect(ExitCodes.USAGE).err().contains("must be a number here"), all.err());

@@ -90,7 +90,7 @@ class UnfinishedRunTest {
             folder.finish("best-response", folder.summary("best-response"), 1, true);
         }
         String answer = Run.egoist("compare", out.toString()).expect(0).out().replaceAll("\\s+", " ");
-        assertTrue(answer.contains(SHARED) && answer.contains("best-response has the lowest cost"), answer);
+        assertTrue(answer.contains(SHARED) && answer.matches(".* best-response [-+. 0-9]* best .*"), answer);
     }
 
     @Test

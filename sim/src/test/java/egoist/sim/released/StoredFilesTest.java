@@ -100,7 +100,7 @@ class StoredFilesTest {
             assertTrue(plots.anyMatch(file -> file.toString().endsWith(".svg")));
         }
         assertTrue(
-                egoist("compare", results, SAMPLES.resolve(sample).toString()).contains("| equal "));
+                egoist("compare", results, SAMPLES.resolve(sample).toString()).contains("  equal"));
         assertTrue(egoist("trace", results, "--peer", "3", "--k", k).contains("peer 3"));
     }
 

@@ -15,13 +15,11 @@ class OutputTableTest {
         assertEquals("""
             policy  delivered %      p
             mine          99.93  0.003
-
             """, table.terminal(26));
         assertEquals("""
             policy  delivered      p
                             %
             mine        99.93  0.003
-
             """, table.terminal(25));
     }
 }

@@ -3,10 +3,12 @@ package egoist.sim.report.compare;
 import egoist.sim.report.Paragraphs;
 import egoist.sim.result.Note;
 import egoist.sim.result.NoteKind;
+import egoist.sim.result.Remedy;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -15,11 +17,11 @@ import java.util.stream.IntStream;
  * {@code --details}. If the warnings do not fit on one screen, the last line says how many were omitted.
  */
 public final class BriefNotes {
-    /**
-     * The most notes below a table. The notes and the sentences that state the winner should also fit into this many
-     * lines together.
-     */
-    static final int MAX_NOTES = 10;
+    /** The most notes below a table. */
+    private static final int MAX_NOTES = 10;
+
+    /** The most lines of a note in a terminal of the usual width. */
+    private static final int MAX_LINES = 2;
 
     private static final int MAX_URGENT = 2;
 
@@ -31,12 +33,14 @@ public final class BriefNotes {
             NoteKind.BARE_SHARE,
             NoteKind.FAULT_PEERS,
             NoteKind.DISTORTED,
+            NoteKind.ESTIMATED_DELAYS,
             NoteKind.FAILING_SHORTFALL,
             NoteKind.NO_EFFECT,
             NoteKind.UNSEEN_FAULT,
             NoteKind.SHORT_TIMEOUT);
 
     private static final String PREFIX = "note: ";
+    private static final String SEE_DETAILS = "; see --details";
 
     private BriefNotes() {}
 
@@ -81,6 +85,33 @@ public final class BriefNotes {
 
     /** Returns a line for each note. */
     public static List<String> lines(List<Note> notes) {
-        return notes.stream().map(note -> PREFIX + note.summary()).toList();
+        return notes.stream().map(BriefNotes::line).toList();
+    }
+
+    /** A long note loses the names of many policies first, then its remedy, and then the end of its statement. */
+    private static String line(Note note) {
+        List<String> policies = note.scope().policies();
+        UnaryOperator<String> counted = text ->
+                policies.size() > 2 ? text.replace(String.join(", ", policies), policies.size() + " policies") : text;
+        for (String whole : List.of(PREFIX + note.summary(), PREFIX + counted.apply(note.summary()))) {
+            if (fits(whole)) {
+                return whole;
+            }
+        }
+        String start = PREFIX + counted.apply(note.advising(Remedy.NONE).summary());
+        if (fits(start)) {
+            return fits(start + SEE_DETAILS) ? start + SEE_DETAILS : start;
+        }
+        while (!fits(start + " ..." + SEE_DETAILS)) {
+            start = start.substring(0, start.lastIndexOf(' '));
+        }
+        return start + " ..." + SEE_DETAILS;
+    }
+
+    private static boolean fits(String line) {
+        return Paragraphs.fitted(List.of(line), RankingTable.USUAL_WIDTH)
+                        .lines()
+                        .count()
+                <= MAX_LINES;
     }
 }

@@ -31,6 +31,7 @@ public record Changes(
             setting.stream()
                     .filter(each -> !comparison.against().isEmpty()
                             && axis.value(each.treatment()).equals(comparison.against()))
+                    .limit(1)
                     .forEach(reference ->
                             setting.forEach(each -> pairs.put(each.treatment(), new Judge.Pair(reference, each))));
         }
@@ -89,7 +90,9 @@ public record Changes(
                                 row.meanA(),
                                 row.meanB(),
                                 row.difference(),
+                                row.tested(),
                                 row.relative(),
+                                row.relativeHalfWidth(),
                                 row.pValue(),
                                 row.verdict()))
                         .toList(),

@@ -65,8 +65,12 @@ public record ComparedAxis(String name) {
                 && (setting.size() == 1 || !setting.stream().allMatch(isMesh));
     }
 
-    /** Groups treatments by setting. It omits n if a swept axis determines n, as an axis of data files can. */
-    Map<Map<String, String>, List<Treatment>> settings(Collection<Treatment> treatments) {
+    /**
+     * Groups treatments by setting. It omits n if a swept axis determines n, as an axis of data files can.
+     *
+     * @param anyDegree whether treatments with different k compete
+     */
+    Map<Map<String, String>, List<Treatment>> settings(Collection<Treatment> treatments, boolean anyDegree) {
         long values = treatments.stream().map(this::value).distinct().count();
         boolean determinesPeers = !equals(FOLDER)
                 && treatments.stream().allMatch(each -> each.point().values().containsKey(name))
@@ -79,7 +83,10 @@ public record ComparedAxis(String name) {
         Map<Map<String, String>, List<Treatment>> settings = new LinkedHashMap<>();
         for (Treatment treatment : treatments) {
             Map<String, String> setting = coordinates(treatment);
-            setting.keySet().removeIf(axis -> axis.equals(name) || (determinesPeers && axis.equals("n")));
+            setting.keySet()
+                    .removeIf(axis -> axis.equals(name)
+                            || (determinesPeers && axis.equals("n"))
+                            || (anyDegree && axis.equals("k")));
             settings.computeIfAbsent(setting, key -> new ArrayList<>()).add(treatment);
         }
         return settings;

@@ -1,5 +1,6 @@
 package egoist.sim.report.compare;
 
+import egoist.sim.measure.RecoveryMeasures;
 import egoist.sim.report.Interval;
 import egoist.sim.report.Treatment;
 import egoist.sim.report.results.Trend;
@@ -42,7 +43,8 @@ public record ComparisonResult(
         double tolerance,
         List<Note> limits,
         boolean isDefault,
-        String mode) {
+        String mode,
+        StudyFacts facts) {
     /**
      * The treatments that differ only along the compared axis.
      *
@@ -57,13 +59,6 @@ public record ComparisonResult(
 
         public String metric() {
             return leader().treatment().metric();
-        }
-
-        /** Returns the entries that give rise to a caveat, from best to worst. */
-        List<Entry> casting(Caveat caveat) {
-            return entries.stream()
-                    .filter(entry -> entry.caveats.contains(caveat))
-                    .toList();
         }
 
         /** Returns where the axis of a chart ends. Very wide intervals are cut off, so that they do not flatten the bars. */
@@ -145,11 +140,22 @@ public record ComparisonResult(
             Judge judge,
             boolean sameSeed,
             boolean differences) {
+        return of(candidates, comparison, judge, sameSeed, differences, StudyFacts.NONE);
+    }
+
+    /** Ranks the candidates of one study. */
+    static ComparisonResult of(
+            List<Candidate> candidates,
+            ComparisonSettings comparison,
+            Judge judge,
+            boolean sameSeed,
+            boolean differences,
+            StudyFacts facts) {
         ComparedAxis axis = new ComparedAxis(comparison.among());
         Map<Treatment, Candidate> all = treatments(candidates);
         Map<Map<String, String>, List<Candidate>> bySetting = new LinkedHashMap<>();
         Set<Note> limits = new LinkedHashSet<>();
-        axis.settings(all.keySet())
+        axis.settings(all.keySet(), facts.overlay().isPresent())
                 .forEach((at, treatments) -> bySetting.put(
                         at, Candidates.aligned(treatments.stream().map(all::get).toList(), judge, limits)));
         List<Judge.Pair> references = Changes.pairs(all.keySet(), bySetting.values(), comparison);
@@ -201,7 +207,8 @@ public record ComparisonResult(
                 judge.tolerance(),
                 List.copyOf(limits),
                 false,
-                "");
+                "",
+                facts);
     }
 
     /** Returns a copy with further limits. */
@@ -219,12 +226,13 @@ public record ComparisonResult(
                 tolerance,
                 Stream.concat(limits.stream(), notes.stream()).distinct().toList(),
                 byDefault,
-                mode);
+                mode,
+                facts);
     }
 
     ComparisonResult in(String described) {
         return new ComparisonResult(
-                comparison, settings, common, changes, level, tolerance, limits, isDefault, described);
+                comparison, settings, common, changes, level, tolerance, limits, isDefault, described, facts);
     }
 
     /** Returns whether a value is significantly worse than the reference, falls far short of it, or cannot win although the reference can. */
@@ -305,11 +313,8 @@ public record ComparisonResult(
         return outcome().title().equals(ResultColumn.PATH_COST.title());
     }
 
-    /** Returns whether some settings are ranked by the paths that exist, instead of the cost. */
-    public static boolean ranksPaths(List<Setting> settings) {
-        return settings.stream()
-                .anyMatch(setting ->
-                        ResultColumn.PATH_COST.isCalled(setting.outcome().name()));
+    boolean ranksByRecovery() {
+        return outcome().name().equals(RecoveryMeasures.RECOVERY);
     }
 
     /** Returns the entries of some settings. */

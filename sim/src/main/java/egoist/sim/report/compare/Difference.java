@@ -1,6 +1,7 @@
 package egoist.sim.report.compare;
 
 import egoist.sim.report.Interval;
+import egoist.sim.report.NumberText;
 import egoist.sim.report.Treatment;
 
 /**
@@ -8,7 +9,9 @@ import egoist.sim.report.Treatment;
  * policy, with that of a baseline A. It holds both means, their difference, the p-value and the conclusion.
  *
  * @param difference the mean of B - A; its count is the number of pairs, or 0 if the samples are unpaired
+ * @param tested the same on the scale of the test, which is that of the {@link Gaps}
  * @param relative the difference divided by the magnitude of A's mean; NaN if that mean is 0
+ * @param relativeHalfWidth half the width of that share's 95 % confidence interval
  * @param pValue adjusted for the number of tests; NaN if no test is possible
  */
 public record Difference(
@@ -16,7 +19,9 @@ public record Difference(
         double meanA,
         double meanB,
         Interval difference,
+        Interval tested,
         double relative,
+        double relativeHalfWidth,
         double pValue,
         Verdict verdict) {
     /** How B compares with A. */
@@ -61,5 +66,19 @@ public record Difference(
     /** Returns whether the values were paired by seed, which requires that A and B ran on the same networks. */
     public boolean paired() {
         return difference.count() > 0;
+    }
+
+    /** Formats the change in per cent with its interval, such as {@code +13 +-1}. An interval is never rounded to 0. */
+    public String changeText() {
+        double percent = 100 * relative;
+        double half = 100 * relativeHalfWidth;
+        int decimals = Math.abs(percent) >= 9.95 ? 0 : percent != 0 && Math.abs(percent) < 0.095 ? 2 : 1;
+        return (percent > 0 ? "+" : "")
+                + NumberText.fixed(percent, decimals)
+                + (half > 0 ? " +-" + NumberText.fixed(Math.max(half, Math.pow(10, -decimals)), decimals) : "");
+    }
+
+    public String pText() {
+        return pValue < 0.0005 ? "<0.001" : NumberText.fixed(pValue, 3);
     }
 }

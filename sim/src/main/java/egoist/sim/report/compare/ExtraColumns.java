@@ -26,9 +26,13 @@ public enum ExtraColumns {
             "the most links that lead to one peer at the end, as a mean over the seeds"),
     REPLACED("replaced %", "replaced_percent", 1, "the links of 'start' that are gone at the end of a run"),
     WORST(
-            "worst no path %",
-            "worst_no_path_percent", 2, "the most pairs without a path between a fault and the recovery"),
-    RECOVERY("recovery (s)", "recovery_s", 1, "the time until no more paths are missing than before the fault"),
+            "peak no path %",
+            "worst_no_path_percent", 2, "the mean of the seeds' greatest shares of pairs without a path after a fault"),
+    RECOVERY(
+            "recovery (s)",
+            "recovery_s",
+            1,
+            "the time from the last start or end of a fault until no more paths are missing than before it"),
     UNRECOVERED(
             "unrecovered %", "unrecovered_percent", 0, "seeds that ended first, which make that time a lower bound"),
     BEFORE("no path before %", "no_path_before_percent", 2, "pairs without a path just before the first fault"),
@@ -43,27 +47,13 @@ public enum ExtraColumns {
     final String field;
 
     private final int decimals;
-    private final String meaning;
+    final String meaning;
 
     ExtraColumns(String heading, String field, int decimals, String meaning) {
         this.heading = heading;
         this.field = field;
         this.decimals = decimals;
         this.meaning = meaning;
-    }
-
-    String legend() {
-        return heading + ": " + meaning;
-    }
-
-    /** Returns the words that follow a value of this column in a sentence; empty unless the column measures traffic. */
-    String traffic() {
-        return switch (this) {
-            case CONTROL -> "kbit/s of control traffic per peer";
-            case KBYTES -> "kB of traffic per peer and message";
-            case KBYTES_PER_SECOND -> "kB/s of traffic per peer";
-            default -> "";
-        };
     }
 
     boolean appliesTo(double mean) {
@@ -80,11 +70,6 @@ public enum ExtraColumns {
      */
     boolean isOccasional() {
         return this == REPLACED || isOfFault();
-    }
-
-    /** Returns whether a printed ranking has this column after the change and its p-value, as mere background. */
-    boolean comesLast() {
-        return this == MAX_LINKS || isOccasional();
     }
 
     String text(double mean) {

@@ -81,25 +81,32 @@ public final class FolderComparisons {
     /** @throws ComparisonSettings.InvalidException if the results lack something that the comparison names */
     public static ComparisonResult of(
             ResultFolder folder, ComparisonSettings comparison, double level, double tolerance) {
-        return of(folder, comparison, level, tolerance, false);
+        return of(folder, comparison, level, tolerance, false, Optional.empty());
     }
 
     /** Returns a ranking for a table of differences, whose tests are only those against the comparison's reference. */
     public static ComparisonResult ofDifferences(
             ResultFolder folder, ComparisonSettings comparison, double level, double tolerance) {
-        return of(folder, comparison, level, tolerance, true);
+        return of(folder, comparison, level, tolerance, true, Optional.empty());
     }
 
     private static ComparisonResult of(
-            ResultFolder folder, ComparisonSettings comparison, double level, double tolerance, boolean differences) {
+            ResultFolder folder,
+            ComparisonSettings comparison,
+            double level,
+            double tolerance,
+            boolean differences,
+            Optional<OverlayRows> overlay) {
         ObservationTable observations = ObservationTable.of(folder, true);
-        List<Candidate> candidates = selected(observations, comparison);
+        List<Candidate> candidates = overlay.map(rows -> rows.among(selected(observations, comparison)))
+                .orElseGet(() -> selected(observations, comparison));
         return ComparisonResult.of(
                         candidates,
                         comparison,
                         pairedJudge(observations, comparison, level, tolerance),
                         true,
-                        differences)
+                        differences,
+                        StudyFacts.of(folder, overlay))
                 .in(FolderModes.described(folder))
                 .noting(ShownCaveats.of(folder, observations, candidates, comparison.among()));
     }
@@ -184,12 +191,21 @@ public final class FolderComparisons {
                 : ComparisonSettings.DEFAULT;
     }
 
-    /** Ranks a run by its default comparison; empty if no simulation has a cost. */
+    /**
+     * Ranks a run by its default comparison; empty if no simulation has a cost. The study of a real overlay compares
+     * the paths that exist with those of its baseline.
+     */
     public static Optional<ComparisonResult> byDefault(ResultFolder folder, double level, double tolerance) {
-        return has(folder, ResultColumn.COST)
-                ? Optional.of(of(folder, defaultComparison(folder), level, tolerance)
-                        .with(hint(folder).stream().toList(), true))
-                : Optional.empty();
+        if (!has(folder, ResultColumn.COST)) {
+            return Optional.empty();
+        }
+        Optional<OverlayRows> overlay = OverlayRows.of(folder);
+        ComparisonSettings comparison = overlay.map(rows -> ComparisonSettings.DEFAULT
+                        .with("by", ResultColumn.PATH_COST.name())
+                        .with("against", rows.baseline().policy()))
+                .orElseGet(() -> defaultComparison(folder));
+        return Optional.of(of(folder, comparison, level, tolerance, false, overlay)
+                .with(hint(folder).stream().toList(), true));
     }
 
     /** Returns a note that suggests a comparison, unless the run has one. */
@@ -241,7 +257,7 @@ public final class FolderComparisons {
 
     /** Returns the verdict of each row of a summary that a ranking covers. */
     public static Map<Treatment, Verdict> verdicts(List<Summary.Row> rows, List<ComparisonResult.Setting> ranked) {
-        Set<Treatment> shown = rows.stream().map(Verdict::treatment).collect(Collectors.toSet());
+        Set<Treatment> shown = rows.stream().map(Summary.Row::treatment).collect(Collectors.toSet());
         return ranked.stream()
                 .flatMap(setting -> setting.entries().stream())
                 .filter(entry -> shown.contains(entry.treatment()))

@@ -6,6 +6,7 @@ import egoist.sim.report.SeedValues;
 import egoist.sim.report.Treatment;
 import egoist.sim.result.Outcomes;
 import egoist.sim.result.ResultColumn;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -22,7 +23,7 @@ import org.apache.commons.math3.stat.inference.TTest;
 
 /**
  * Decides whether one alternative B, such as a neighbour selection policy, has a significantly better result than
- * another alternative A. All of the simulator's rankings use this test.
+ * another alternative A. All of the simulator's rankings use this test, which is a t-test of the {@link Gaps}.
  *
  * <p>A mean can be misleadingly good because it omits failures, such as undelivered messages or pairs of peers without
  * a path. An alternative with many more failures than the other is therefore never declared better. An alternative with
@@ -40,12 +41,6 @@ public record Judge(
 
     /** A mean shortfall above this fails a comparison, however much the seeds differ. */
     static final double SEVERE_SHORTFALL = 10;
-
-    /**
-     * Two values that differ by less than this share are the same. The files have nine digits, and a value that is
-     * computed from several of their numbers has fewer. A t-test would find one in twenty such errors significant.
-     */
-    private static final double FILE_PRECISION = 1e-6;
 
     /** The outcomes that are themselves a share delivered or missed, and so have no such column beside them. */
     private static final String SHARES =
@@ -69,9 +64,25 @@ public record Judge(
         }
     }
 
-    private record Test(double meanA, double meanB, Interval difference, double pValue, boolean sameNetwork) {
+    /** @param tested the mean gap on the scale of the test */
+    private record Test(
+            double meanA,
+            double meanB,
+            Interval difference,
+            Interval tested,
+            boolean ofRatios,
+            double pValue,
+            boolean sameNetwork) {
         double relative() {
             return meanA == 0 ? Double.NaN : difference.mean() / Math.abs(meanA);
+        }
+
+        /** The interval of a ratio reaches from exp(mean - half) to exp(mean + half). */
+        double relativeHalfWidth() {
+            if (ofRatios) {
+                return StrictMath.exp(tested.mean()) * StrictMath.sinh(tested.halfWidth());
+            }
+            return meanA == 0 ? Double.NaN : difference.halfWidth() / Math.abs(meanA);
         }
     }
 
@@ -80,24 +91,32 @@ public record Judge(
 
     /**
      * Tests pairs as one family, with Holm's correction for their number. A difference counts once, and its first pair decides
-     * which mean the tolerance refers to.
+     * which mean the tolerance refers to. Pairs with the same values count once too, as those of two policies do in a
+     * sweep over the parameter of a third.
      */
     Map<Set<Treatment>, Significance> family(List<Pair> pairs) {
         Map<Set<Treatment>, Pair> distinct = new LinkedHashMap<>();
         pairs.forEach(pair -> distinct.putIfAbsent(pair.key(), pair));
         List<Pair> members = List.copyOf(distinct.values());
-        List<Test> tests =
-                members.stream().map(pair -> test(pair, pair::values)).toList();
-        double[] p = holm(IntStream.range(0, members.size())
-                .mapToDouble(i -> whyUntested(members.get(i)).isEmpty()
-                        ? Math.max(tests.get(i).pValue, pValueOfShortfall(members.get(i)))
-                        : Double.NaN)
-                .toArray());
+        Map<Object, Integer> places = new HashMap<>();
+        double[] unadjusted = new double[members.size()];
+        int[] place = new int[members.size()];
+        List<Test> tests = new ArrayList<>();
+        for (int i = 0; i < place.length; i++) {
+            Pair pair = members.get(i);
+            tests.add(test(pair, pair::values, Gaps::of));
+            double p =
+                    whyUntested(pair).isEmpty() ? Math.max(tests.get(i).pValue, pValueOfShortfall(pair)) : Double.NaN;
+            Object data = List.of(Set.copyOf(List.of(pair.values(pair.a), pair.values(pair.b))), p);
+            place[i] = Objects.requireNonNullElse(places.putIfAbsent(data, i), i);
+            unadjusted[i] = place[i] == i ? p : Double.NaN;
+        }
+        double[] adjusted = holm(unadjusted);
         Map<Set<Treatment>, Significance> family = new HashMap<>();
-        for (int i = 0; i < p.length; i++) {
+        for (int i = 0; i < place.length; i++) {
             family.put(
                     members.get(i).key(),
-                    new Significance(p[i], Math.abs(tests.get(i).relative()) <= tolerance));
+                    new Significance(adjusted[place[i]], Math.abs(tests.get(i).relative()) <= tolerance));
         }
         return family;
     }
@@ -105,7 +124,8 @@ public record Judge(
     /** Returns a row, with B's treatment, for each of a family's pairs that has values in common. */
     List<Difference> rows(List<Pair> pairs, Map<Set<Treatment>, Significance> family) {
         return pairs.stream()
-                .map(pair -> row(pair, test(pair, pair::values), Objects.requireNonNull(family.get(pair.key()))))
+                .map(pair ->
+                        row(pair, test(pair, pair::values, Gaps::of), Objects.requireNonNull(family.get(pair.key()))))
                 .filter(row -> !Double.isNaN(row.difference().mean()))
                 .toList();
     }
@@ -168,7 +188,10 @@ public record Judge(
 
     /** Each pair is tested alone: Holm's correction would let more candidates win, the more rows a table has. */
     private boolean hasSignificantShortfall(Candidate candidate, Candidate other) {
-        return shares(candidate, other).anyMatch(share -> isSignificantDrop(test(new Pair(other, candidate), share)));
+        // A shortfall is a difference in percentage points.
+        return shares(candidate, other)
+                .map(share -> test(new Pair(other, candidate), share, (a, b) -> new Gaps(a, b, false)))
+                .anyMatch(this::isSignificantDrop);
     }
 
     private boolean isSignificantDrop(Test test) {
@@ -224,11 +247,11 @@ public record Judge(
 
     private double pValueOfShortfall(Pair pair, Candidate less, Candidate more) {
         return keepsLead(less, more) && deliversLess(less, more)
-                ? test(pair, each -> each.equals(less) ? filled(less, more) : each.values()).pValue
+                ? test(pair, each -> each.equals(less) ? filled(less, more) : each.values(), Gaps::of).pValue
                 : 0;
     }
 
-    private Test test(Pair pair, Function<Candidate, SeedValues> column) {
+    private Test test(Pair pair, Function<Candidate, SeedValues> column, BiFunction<double[], double[], Gaps> scale) {
         SeedValues ofA = column.apply(pair.a);
         SeedValues ofB = column.apply(pair.b);
         List<Integer> common = ofA.common(ofB);
@@ -237,17 +260,22 @@ public record Judge(
         double[] b = ofB.values(how.paired ? common : ofB.seeds());
         double meanA = Interval.of(a).mean();
         double meanB = Interval.of(b).mean();
+        Gaps gaps = scale.apply(a, b);
         if (how.paired) {
-            double[] differences = ofB.with(ofA, Judge::difference).values(common);
-            return new Test(meanA, meanB, Interval.of(differences), pValue(differences), true);
+            Interval difference = Interval.of(new Gaps(a, b, false).bySeed());
+            double[] tested = gaps.bySeed();
+            return new Test(meanA, meanB, difference, Interval.of(tested), gaps.ofRatios(), pValue(tested), true);
         }
-        Welch welch = how.recorded ? Welch.ofOne(a, b) : Welch.of(a, b);
+        BiFunction<double[], double[], Welch> unpaired = how.recorded ? Welch::ofOne : Welch::of;
+        Welch welch = unpaired.apply(gaps.a(), gaps.b());
         return new Test(
-                meanA, meanB, welch.difference(), how.sameNetwork ? welch.pValue() : Double.NaN, how.sameNetwork);
-    }
-
-    private static double difference(double second, double first) {
-        return Math.abs(second - first) < FILE_PRECISION * Math.abs(first) ? 0 : second - first;
+                meanA,
+                meanB,
+                unpaired.apply(a, b).difference(),
+                welch.difference(),
+                gaps.ofRatios(),
+                how.sameNetwork ? welch.pValue() : Double.NaN,
+                how.sameNetwork);
     }
 
     private static Optional<Difference.Verdict> whyUntested(Pair pair) {
@@ -266,13 +294,23 @@ public record Judge(
         Difference.Verdict byOutcome = Difference.Verdict.SAME;
         if (difference != 0 && Double.isNaN(p)) {
             byOutcome = Difference.Verdict.TOO_FEW;
-        } else if (difference != 0 && p < level && !significance.tolerated) {
+        } else if (difference * test.tested.mean() > 0 && p < level && !significance.tolerated) {
+            // One large seed can move the mean against the ratios, and then neither side wins.
             byOutcome = (difference > 0) == moreIsBetter(pair.b) ? Difference.Verdict.BETTER : Difference.Verdict.WORSE;
         }
         Difference.Verdict verdict = test.sameNetwork
                 ? whyUntested(pair).orElse(verdict(pair, byOutcome))
                 : Difference.Verdict.OTHER_NETWORK;
-        return new Difference(pair.b.treatment(), test.meanA, test.meanB, test.difference, test.relative(), p, verdict);
+        return new Difference(
+                pair.b.treatment(),
+                test.meanA,
+                test.meanB,
+                test.difference,
+                test.tested,
+                test.relative(),
+                test.relativeHalfWidth(),
+                p,
+                verdict);
     }
 
     private Difference.Verdict verdict(Pair pair, Difference.Verdict byMeans) {

@@ -1,6 +1,6 @@
 package egoist.sim.report.compare;
 
-import egoist.sim.report.SeedValues;
+import egoist.sim.report.Interval;
 import egoist.sim.report.Treatment;
 import egoist.sim.report.results.Series;
 import egoist.sim.result.ResultColumn;
@@ -18,7 +18,6 @@ import java.util.Set;
  */
 final class Lead {
     private final Ranking ranking;
-    private final Judge judge;
     private final ResultColumn outcome;
     private final List<Candidate> order;
     private final List<Candidate> ranked;
@@ -29,7 +28,6 @@ final class Lead {
 
     Lead(List<Candidate> setting, Ranking ranking, Judge judge) {
         this.ranking = ranking;
-        this.judge = judge;
         this.outcome = judge.outcome();
         this.order = setting.stream()
                 .sorted(Comparator.comparing(
@@ -55,17 +53,12 @@ final class Lead {
     Margin over(Candidate other, Map<Treatment, Difference> tests, boolean isReference) {
         // Two runs may have no seeds in common, and then only their test has the interval.
         Difference test = tests.getOrDefault(leader.treatment(), tests.get(other.treatment()));
-        double halfWidth = (test != null && !test.paired()
-                        ? test.difference()
-                        : differences(other).mean())
-                .halfWidth();
+        Interval tested = test != null && !test.paired()
+                ? test.tested()
+                : Interval.of(Gaps.of(leader.values(), other.values()).bySeed());
         double base = (isReference ? other : leader).values().result().mean();
         double difference = (isReference ? leader : other).values().result().mean() - base;
-        return new Margin(difference, halfWidth, 100 * difference / Math.abs(base));
-    }
-
-    private SeedValues differences(Candidate other) {
-        return leader.values().with(other.values(), (own, others) -> own - others);
+        return new Margin(tested.mean(), tested.halfWidth(), 100 * difference / Math.abs(base));
     }
 
     Set<Caveat> caveats(Candidate candidate) {
@@ -77,49 +70,17 @@ final class Lead {
     }
 
     private boolean casts(Candidate candidate, Caveat caveat) {
-        Verdict verdict = ranking.verdict(candidate);
-        boolean leads = candidate.equals(leader);
-        boolean isAlternative = !leads && verdict.competes();
+        boolean isAlternative =
+                !candidate.equals(leader) && ranking.verdict(candidate).competes();
         return switch (caveat) {
-            case UNBEATEN -> isAlternative && verdict != Verdict.WORSE;
-            case SAME_IN_FEW_SEEDS ->
-                isAlternative
-                        && verdict == Verdict.UNCLEAR
-                        && !casts(candidate, Caveat.AHEAD_BY_SHORTFALL)
-                        && loss(candidate) != loss(leader)
-                        && Judge.areEqual(
-                                differences(candidate).values(leader.values().common(candidate.values())));
-            case UNRANKED_AHEAD ->
-                !verdict.competes()
-                        && !verdict.isOfMesh()
-                        && loss(candidate) < Math.max(loss(leader), loss(ranked.get(Math.min(1, ranked.size() - 1))));
             case AHEAD_BY_SHORTFALL -> isAlternative && !mayLead(candidate) && loss(candidate) <= loss(leader);
             case STAYS_SPLIT -> candidate.staysSplit();
             case SPLIT_BEFORE -> candidate.mean(ExtraColumns.BEFORE) > Judge.LARGE_SHORTFALL;
-            case NO_VALUE ->
-                verdict == Verdict.INCOMPLETE && candidate.values().seeds().isEmpty();
-            case SHORTFALL ->
-                leads
-                        && (ranking.excused().contains(leader.treatment())
-                                || leader.mean(ExtraColumns.DELIVERED) < 100 - Judge.LARGE_SHORTFALL);
-            case DELIVERS_MORE ->
-                !verdict.isOfMesh()
-                        && ranking.excused().contains(leader.treatment())
-                        && judge.deliversLess(leader, candidate);
-            case DISCONNECTED ->
-                leads
-                        && leader.paths().missingPercent() > Judge.LARGE_SHORTFALL
-                        && !leader.beside().containsKey(ExtraColumns.NO_PATH)
-                        && !casts(leader, Caveat.SHORTFALL);
             case BEST_PATHS ->
                 isAlternative
                         && candidate.mean(ExtraColumns.NO_PATH) > leader.mean(ExtraColumns.NO_PATH)
                         && bestPaths().equals(Optional.of(candidate));
             case REVERSED -> isAlternative && mayLead(candidate) && endsAhead(candidate);
-            case UNSETTLED ->
-                leads
-                        ? worsening(leader) > 0 && ranked.stream().skip(1).anyMatch(this::mayOvertake)
-                        : isAlternative && worsening(candidate) < 0 && mayOvertake(candidate);
         };
     }
 
@@ -144,19 +105,5 @@ final class Lead {
                 && alternative.paths().trend().describes(alternative.values())
                 && leader.paths().trend().describes(leader.values())
                 && (sign > 0 ? own.endsBelow(leading) : leading.endsBelow(own));
-    }
-
-    /** Either trend may end first, so only those that narrow the lead count. */
-    private boolean mayOvertake(Candidate alternative) {
-        return mayLead(alternative)
-                && loss(alternative) + Math.min(0, worsening(alternative))
-                        < loss(leader) + Math.max(0, worsening(leader));
-    }
-
-    /** Returns how much worse the outcome may become in a run of twice the length. The trend of the cost says nothing on the size of other outcomes. */
-    private double worsening(Candidate candidate) {
-        return candidate.paths().trend().figure().isCalled(outcome.name())
-                ? sign * candidate.paths().trend().change()
-                : 0;
     }
 }

@@ -8,6 +8,7 @@ import egoist.sim.result.NumberStyle;
  * It is one alternative's mean minus the mean of a baseline. The baseline is normally the winner of the ranking, but
  * the user can name another alternative to compare against.
  *
+ * @param difference on the scale of the test, which is that of the {@link Gaps}
  * @param halfWidth half the width of the difference's 95 % confidence interval
  * @param percent the difference in per cent of the baseline's mean
  */
@@ -15,7 +16,7 @@ record Margin(double difference, double halfWidth, double percent) {
     /** Equal means can differ by this percentage, because their seeds are added in another order. */
     private static final double ROUNDING_PERCENT = 1e-10;
 
-    /** Returns the size of the percentage, with one decimal as in the table, unless that would show 0. */
+    /** Returns the size of the percentage, with one decimal, unless that would show 0. */
     String share() {
         double size = Math.abs(percent) < ROUNDING_PERCENT ? 0 : Math.abs(percent);
         return NumberText.fixed(size, size < 0.05 ? NumberStyle.decimals(size, 1) : 1);

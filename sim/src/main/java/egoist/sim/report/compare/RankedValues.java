@@ -4,14 +4,17 @@ import egoist.sim.measure.MeasureLabels;
 import egoist.sim.measure.RecoveryMeasures;
 import egoist.sim.report.Treatment;
 import egoist.sim.report.figure.Figure;
-import egoist.sim.report.figure.RankedResult;
+import egoist.sim.report.figure.Figures;
+import egoist.sim.report.figure.RankedSeries;
 import egoist.sim.report.figure.Remark;
+import egoist.sim.report.figure.ResultSeries;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.ComparisonSettings;
 import egoist.sim.result.Outcomes;
 import egoist.sim.result.OwnOutcome;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -19,60 +22,79 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Hands the values of a ranking to the charts, which show them before all other results. */
 public final class RankedValues {
     private RankedValues() {}
 
-    public static RankedResult of(Optional<ComparisonResult> ranking, ResultFolder folder) {
-        return ranking.map(result -> of(result, folder)).orElse(RankedResult.NONE);
+    public static RankedSeries of(Optional<ComparisonResult> ranking, ResultFolder folder) {
+        return ranking.map(result -> of(result, folder)).orElse(RankedSeries.NONE);
     }
 
-    private static RankedResult of(ComparisonResult result, ResultFolder folder) {
+    private static RankedSeries of(ComparisonResult result, ResultFolder folder) {
         Map<Treatment, Integer> order = new HashMap<>();
-        folder.summary().forEach(row -> order.put(Verdict.treatment(row), order.size()));
+        folder.summary().forEach(row -> order.put(row.treatment(), order.size()));
         boolean namesPolicy =
                 order.keySet().stream().map(Treatment::policy).distinct().count() > 1;
-        Map<String, RankedResult.Names> names = new HashMap<>();
-        List<RankedResult.Value> values = new ArrayList<>();
-        ComparisonResult.Entry best =
-                new SweepLeaders(result).bestFirst().get(0).leader();
-        for (ComparisonResult.Setting setting : result.settings()) {
-            names.computeIfAbsent(setting.metric(), metric -> names(result, metric));
-            for (ComparisonResult.Entry entry : setting.entries()) {
-                boolean isBest = entry.equals(best) && entry.competes();
-                values.add(value(entry, remark(result, entry), isBest, folder.axes(), namesPolicy));
-            }
-        }
+        List<ResultSeries.Value> values = result.entries()
+                .map(entry -> value(entry, remark(result, entry), folder.axes(), namesPolicy))
+                .collect(Collectors.toCollection(ArrayList::new));
         // Curves and the values on an axis keep the order of the run, whichever of them leads.
         values.sort(
-                Comparator.comparing((RankedResult.Value value) -> order.getOrDefault(value.treatment(), order.size()))
-                        .thenComparing(RankedResult.Value::curve));
+                Comparator.comparing((ResultSeries.Value value) -> order.getOrDefault(value.treatment(), order.size()))
+                        .thenComparing(ResultSeries.Value::curve));
         String name = result.outcome().name();
         String id = chartId(name, folder);
-        String group = result.comparison().group();
+        String overTime = "";
         if (!folder.axes().contains(ComparisonSettings.GROUP)
                 && result.entries()
                         .anyMatch(entry -> entry.treatment().point().values().containsKey(ComparisonSettings.GROUP))) {
-            return new RankedResult(name, "group-" + (id.equals("cost") ? "path-cost" : id), "", names, values);
+            id = "group-" + (id.equals("cost") ? "path-cost" : id);
+        } else if (result.comparison().group().isEmpty()) {
+            overTime = overTimeId(id);
+        } else {
+            id += "-group-" + result.comparison().group();
         }
-        return group.isEmpty()
-                ? new RankedResult(name, id, overTimeId(id), names, values)
-                : new RankedResult(name, id + "-group-" + group, "", names, values);
+        // If metrics are compared, one setting of the ranking has several.
+        Map<String, ResultSeries> byMetric = new LinkedHashMap<>();
+        for (var own :
+                Figures.groups(values, value -> value.treatment().metric()).entrySet()) {
+            byMetric.put(own.getKey(), new ResultSeries(id, names(result, own.getKey()), own.getValue()));
+        }
+        List<String> leaders = result.settings().stream()
+                .map(ComparisonResult.Setting::leader)
+                .filter(ComparisonResult.Entry::competes)
+                .map(entry -> value(entry, remark(result, entry), folder.axes(), namesPolicy)
+                        .curve())
+                .toList();
+        return new RankedSeries(
+                name,
+                id,
+                overTime,
+                leaders.stream()
+                        .distinct()
+                        .max(Comparator.comparingInt(curve -> Collections.frequency(leaders, curve)))
+                        .orElse(""),
+                byMetric,
+                byMetric.keySet().stream()
+                        .filter(metric -> Outcomes.moreIsBetter(result.outcome(), metric))
+                        .collect(Collectors.toSet()));
     }
 
-    private static RankedResult.Names names(ComparisonResult result, String metric) {
+    private static ResultSeries.Names names(ComparisonResult result, String metric) {
         String title = new RankingText(result).title(metric);
         String unit = Outcomes.unit(result.outcome(), metric);
-        return new RankedResult.Names(
+        return new ResultSeries.Names(
                 title.substring(0, 1).toUpperCase(Locale.ROOT) + title.substring(1),
-                title + (unit.isEmpty() ? "" : " (" + unit + ")"),
-                Outcomes.moreIsBetter(result.outcome(), metric));
+                "The ranked result, as a mean over the seeds; "
+                        + (Outcomes.moreIsBetter(result.outcome(), metric) ? "more" : "less") + " is better.",
+                title + (unit.isEmpty() ? "" : " (" + unit + ")"));
     }
 
     /** The axes that a ranking adds to those of the sweep, such as that of the groups, become curves of one chart. */
-    private static RankedResult.Value value(
-            ComparisonResult.Entry entry, Remark remark, boolean isBest, List<String> swept, boolean namesPolicy) {
+    private static ResultSeries.Value value(
+            ComparisonResult.Entry entry, Remark remark, List<String> swept, boolean namesPolicy) {
         Treatment of = entry.treatment();
         Map<String, String> point = new LinkedHashMap<>(of.point().values());
         Map<String, String> added = new LinkedHashMap<>(point);
@@ -82,7 +104,7 @@ public final class RankedValues {
                 ? of.policy()
                 : String.join(", ", added.values()) + (namesPolicy ? " among " + of.policy() : "");
         Treatment treatment = new Treatment(of.policy(), of.degree(), of.peers(), of.metric(), new Point(point));
-        return new RankedResult.Value(curve, treatment, entry.mean(), remark, isBest);
+        return new ResultSeries.Value(curve, treatment, entry.mean(), remark);
     }
 
     /** Returns what a chart must say beside the mean of an entry. */

@@ -1,14 +1,11 @@
 package egoist.sim.report.compare;
 
 import egoist.cli.Terminal;
-import egoist.sim.report.NumberText;
 import egoist.sim.report.OutputTable;
 import egoist.sim.report.Paragraphs;
 import egoist.sim.report.Summary;
 import egoist.sim.result.ComparisonSettings;
 import egoist.sim.result.Note;
-import egoist.sim.result.NumberStyle;
-import egoist.sim.result.Outcomes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +20,7 @@ import tools.jackson.databind.node.NullNode;
 
 /**
  * Lays out a ranking of simulation results as a table, with a row for each compared alternative, such as a neighbour
- * selection policy. The terminal, Markdown, LaTeX and the HTML report all show the cells that this class formats. It
+ * selection policy. The terminal, Markdown, LaTeX and the HTML report all show the cells of its {@link RankingColumns}. This class
  * also provides the table's legend, and the ranking as CSV or JSON.
  */
 public final class RankingTable {
@@ -31,7 +28,7 @@ public final class RankingTable {
     static final String FIELD = "answer";
 
     /** A pipe gets what a terminal of this width gets. */
-    private static final int USUAL_WIDTH = 80;
+    static final int USUAL_WIDTH = 80;
 
     /** The most rows of the short form, which should fit on a screen. */
     private static final int MAX_ROWS = 36;
@@ -40,31 +37,27 @@ public final class RankingTable {
     private static final int MIN_ROWS = 3;
 
     /** The columns that a terminal loses, in this order, until the table of a timed fault fits. */
-    private static final List<String> DISPENSABLE = List.of(
-            ExtraColumns.SOURCE_DOWN.heading,
-            ExtraColumns.UNRECOVERED.heading,
-            ExtraColumns.BEFORE.heading,
-            ExtraColumns.CONTROL.heading,
-            ExtraColumns.MAX_LINKS.heading,
-            ExtraColumns.KBYTES_PER_SECOND.heading,
-            ExtraColumns.KBYTES.heading,
-            ExtraColumns.COPIES.heading,
-            "p",
-            "change %",
-            ExtraColumns.SKIPPED.heading,
-            ExtraColumns.LOST.heading,
-            ExtraColumns.DELIVERED.heading,
-            ExtraColumns.NO_PATH.heading);
+    private static final List<ExtraColumns> DISPENSABLE = List.of(
+            ExtraColumns.SOURCE_DOWN,
+            ExtraColumns.UNRECOVERED,
+            ExtraColumns.BEFORE,
+            ExtraColumns.CONTROL,
+            ExtraColumns.KBYTES_PER_SECOND,
+            ExtraColumns.KBYTES,
+            ExtraColumns.COPIES);
+
+    /** These qualify the mean, so that table keeps them longer than its tests. */
+    private static final List<ExtraColumns> QUALIFYING =
+            List.of(ExtraColumns.SKIPPED, ExtraColumns.LOST, ExtraColumns.DELIVERED, ExtraColumns.NO_PATH);
+
+    private static final String RECOVERY_KEY =
+            "peak: mean of the seeds' worst; recovery: from the last start or end of a fault";
 
     private final ComparisonResult result;
     private final FaultLines faults;
     private final RankingText text;
-    private final RankingSummary summary;
     private final RankingNotes notes;
-    private final List<ExtraColumns> beside;
-    private final Map<String, Function<ComparisonResult.Entry, String>> columns = new LinkedHashMap<>();
-
-    private final SummaryColumns details;
+    private final RankingColumns columns;
 
     public RankingTable(ComparisonResult result) {
         this(result, List.of());
@@ -72,75 +65,19 @@ public final class RankingTable {
 
     /** Lays out a ranking with further columns from the summary of its run. */
     public RankingTable(ComparisonResult result, List<Summary.Row> rows) {
-        this.details = new SummaryColumns(result, rows);
-        this.notes = new RankingNotes(result);
         this.result = result;
         this.faults = new FaultLines(result);
         this.text = new RankingText(result);
-        this.summary = new RankingSummary(result);
-        // These would repeat the mean, and the share without a path before the fault.
-        List<ExtraColumns> repeated =
-                text.ranksByRecovery() ? List.of(ExtraColumns.RECOVERY, ExtraColumns.DELIVERED) : List.of();
-        this.beside = Stream.of(ExtraColumns.values())
-                .filter(column -> !repeated.contains(column))
-                .filter(column -> result.entries().anyMatch(entry -> entry.shows(column)))
+        this.notes = new RankingNotes(result);
+        this.columns = new RankingColumns(result, rows);
+    }
+
+    /** Returns the headings of the columns without which the mean of a leader could mislead. */
+    public List<String> essentialColumns() {
+        return Stream.of(ExtraColumns.RECOVERY, ExtraColumns.DELIVERED, ExtraColumns.NO_PATH, ExtraColumns.LOST)
+                .filter(columns::has)
+                .map(columns::heading)
                 .toList();
-        if (result.entries().anyMatch(entry -> !entry.candidate().values().isComplete())) {
-            add(
-                    "seeds",
-                    entry -> Integer.toString(entry.candidate().values().seeds().size()));
-        }
-        columns.put(commonUnit().isEmpty() ? "mean" : "mean (" + commonUnit() + ")", means());
-        add("verdict", entry -> entry.verdict().word());
-        beside.stream().filter(column -> !column.comesLast()).forEach(this::add);
-        add("change %", ofTest(test -> (test.relative() > 0 ? "+" : "") + NumberText.fixed(100 * test.relative(), 1)));
-        add("p", ofTest(test -> test.pValue() < 0.0005 ? "<0.001" : NumberText.fixed(test.pValue(), 3)));
-        beside.stream().filter(ExtraColumns::comesLast).forEach(this::add);
-        details.cells().forEach(columns::putIfAbsent);
-    }
-
-    private void add(ExtraColumns column) {
-        columns.put(column.heading, entry -> entry.candidate().text(column));
-    }
-
-    private String unit(ComparisonResult.Entry entry) {
-        return Outcomes.unit(result.outcome(), entry.treatment().metric());
-    }
-
-    /** Returns the unit of all entries; empty if they have none, or differ. */
-    private String commonUnit() {
-        return result.entries()
-                .map(this::unit)
-                .reduce((one, other) -> one.equals(other) ? one : "")
-                .orElse("");
-    }
-
-    private Function<ComparisonResult.Entry, String> means() {
-        List<String> units = result.entries().map(this::unit).distinct().toList();
-        double[] means =
-                result.entries().mapToDouble(entry -> entry.mean().mean()).toArray();
-        NumberStyle style = NumberStyle.of(units.contains("") ? 4 : 3, means).separating(means);
-        return entry -> (entry.candidate().cutOff() && entry.mean().count() > 0
-                        ? "over " + style.text(entry.mean().mean())
-                        : style.text(entry.mean().mean(), entry.mean().halfWidth()))
-                + (units.size() > 1 ? " " + unit(entry) : "");
-    }
-
-    private static Function<ComparisonResult.Entry, String> ofTest(Function<Difference, String> cell) {
-        return entry -> Optional.ofNullable(entry.change())
-                .map(cell)
-                .map(value -> (entry.candidate().cutOff() && value.startsWith("+") ? "over " : "") + value)
-                .orElse("");
-    }
-
-    private void add(String heading, Function<ComparisonResult.Entry, String> cell) {
-        if (!isBlank(result.entries().map(cell))) {
-            columns.put(heading, cell);
-        }
-    }
-
-    private static boolean isBlank(Stream<String> cells) {
-        return cells.allMatch(cell -> cell.matches("-?"));
     }
 
     /** Returns the axes in which the settings differ. */
@@ -161,12 +98,15 @@ public final class RankingTable {
         axes.forEach(axis -> table.addLeft(axis, entry -> new ComparedAxis(axis).value(entry.treatment())));
         table.addLeft(
                 result.comparison().among(),
-                entry -> entry.name() + (entry.verdict() == Verdict.BEST && shown.test("verdict") ? " *" : ""));
+                entry -> result.facts()
+                        .overlay()
+                        .map(overlay -> overlay.label(entry.treatment()))
+                        .orElse(entry.name()));
         table.endKeys();
-        Map<String, Function<ComparisonResult.Entry, String>> selected = new LinkedHashMap<>(columns);
+        Map<String, Function<ComparisonResult.Entry, String>> selected = new LinkedHashMap<>(columns.cells());
         selected.keySet().removeIf(shown.negate());
         selected.forEach((heading, cell) -> {
-            if (heading.equals("verdict")) {
+            if (heading.equals(RankingColumns.VERDICT)) {
                 table.addLeft(heading, cell);
             } else {
                 table.add(heading, cell);
@@ -182,7 +122,7 @@ public final class RankingTable {
         table.addTreatment(ComparisonResult.Entry::treatment);
         table.add("seeds", entry -> entry.candidate().values().seeds().size());
         table.addInterval("mean", "ci95", ComparisonResult.Entry::mean);
-        table.add("unit", this::unit);
+        table.add("unit", columns::unit);
         table.add("cut_off", entry -> entry.candidate().cutOff());
         table.add("verdict", entry -> entry.verdict().word());
         table.add(
@@ -193,12 +133,15 @@ public final class RankingTable {
                 entry -> entry.change() == null ? Double.NaN : entry.change().pValue());
         Stream.of(ExtraColumns.values())
                 .filter(column -> !column.isOccasional()
-                        || (column == ExtraColumns.REPLACED && beside.contains(column))
+                        || (column == ExtraColumns.REPLACED && columns.has(column))
                         || (column.isOfFault()
-                                && beside.contains(
+                                && columns.has(
                                         column.compareTo(ExtraColumns.SOURCE_DOWN) >= 0 ? column : ExtraColumns.WORST)))
                 .forEach(column ->
                         table.add(column.field, entry -> entry.candidate().mean(column)));
+        table.add(
+                "relative_ci95",
+                entry -> entry.change() == null ? Double.NaN : entry.change().relativeHalfWidth());
         table.addAxes(
                 result.settings()
                         .get(0)
@@ -217,7 +160,7 @@ public final class RankingTable {
         Map<String, Object> fields = notes.json();
         fields.put("heading", text.heading());
         fields.put("question", result.comparison().values());
-        fields.put("summary", summary.sentences());
+        fields.put("summary", conclusion());
         fields.put("faults", faults.json());
         fields.put("level", result.level());
         fields.put("tolerance", result.tolerance());
@@ -251,7 +194,7 @@ public final class RankingTable {
 
     /** Explains the verdicts and the columns. */
     public List<String> legend() {
-        return legend(Verdict.STAR, true);
+        return legend("", true);
     }
 
     /** Returns the legend of a table in a paper, whose winner is bold. */
@@ -260,24 +203,14 @@ public final class RankingTable {
     }
 
     private List<String> legend(String mark, boolean advises) {
-        ComparisonSettings comparison = result.comparison();
-        List<String> lines = new ArrayList<>(verdicts(result.entries().toList(), mark, advises));
+        List<String> lines = new ArrayList<>();
+        if (columns.cells().containsKey(RankingColumns.VERDICT)) {
+            lines.addAll(verdicts(result.entries().toList(), mark, advises));
+        }
         if (result.tolerance() > 0) {
             lines.add("A difference within the tolerance counts as not significant, whatever its p.");
         }
-        beside.forEach(column -> lines.add(column.legend()));
-        lines.addAll(details.legend());
-        if (columns.containsKey("change %")) {
-            boolean paired = result.changes().rows().stream().allMatch(Difference::paired);
-            lines.add("change: against "
-                    + (comparison.against().isEmpty() ? "the first row of the setting" : comparison.against())
-                    + (columns.containsKey("p")
-                            ? "; p: its " + (paired ? "paired " : "") + "t-test, with Holm's correction for all tests"
-                            : ""));
-        }
-        if (result.entries().anyMatch(entry -> entry.mean().count() > 1)) {
-            lines.add("+- gives the 95 % confidence interval");
-        }
+        lines.addAll(columns.legend());
         return lines;
     }
 
@@ -290,34 +223,49 @@ public final class RankingTable {
      */
     public String print(boolean markdown, boolean whole, boolean details, int width) {
         if (markdown) {
-            return paragraphs(summary.sentences()) + paragraphs(details ? faults.all() : faults.brief())
-                    + paragraphs(List.of(caption("")))
+            return paragraphs(List.of(text.line("", Integer.MAX_VALUE)))
                     + table(result.entries().toList(), varied()).markdown() + "\n"
+                    + paragraphs(details ? faults.all() : faults.brief())
                     + notes(notes.texts(details), true, width)
+                    + paragraphs(conclusion())
                     + paragraphs(List.of(String.join("; ", legend()))).stripTrailing() + "\n";
         }
-        return details ? detailed("", width) : brief(whole, width) + closing(width);
+        return details ? detailed("", width) : Paragraphs.blocks(brief(whole, width), closing(width));
+    }
+
+    /** Returns the sentence below the table, if there is one. */
+    public List<String> conclusion() {
+        return Stream.of(text.conclusion()).filter(line -> !line.isEmpty()).toList();
     }
 
     /** Returns all rows and columns, then a further text, all notes, the legend and the conclusion. */
     public String detailed(String further, int width) {
-        return Paragraphs.fitted(List.of(caption("")), width)
-                + table(result.entries().toList(), varied()).terminal(width)
-                + further
-                + Paragraphs.fitted(faults.all(), width)
-                + notes(true, width)
-                + Paragraphs.fitted(legend(), width)
-                + Paragraphs.fitted(summary.sentences(), width);
+        return Paragraphs.blocks(
+                Paragraphs.fitted(List.of(text.line("", Integer.MAX_VALUE)), width),
+                table(result.entries().toList(), varied()).terminal(width),
+                further,
+                Paragraphs.fitted(faults.all(), width)
+                        + notes(true, width)
+                        + Paragraphs.fitted(legend(), width)
+                        + Paragraphs.fitted(conclusion(), width));
     }
 
-    /** Returns the caption and the table. A sweep over one axis is a grid, unless all tests against a reference are wanted. */
+    /**
+     * Returns the caption and the table. A sweep over one axis is a grid if that fits, unless all tests against a
+     * reference are wanted.
+     */
     public String brief(boolean whole, int terminal) {
         int width = orUsual(terminal);
-        if (varied().size() != 1 || (whole && !result.comparison().against().isEmpty())) {
-            return rows(whole, width);
+        boolean ofOverlay = result.facts().overlay().isPresent();
+        if (varied().size() != 1
+                || ofOverlay
+                || (whole && !result.comparison().against().isEmpty())) {
+            return rows(whole || ofOverlay, width);
         }
-        return Paragraphs.fitted(List.of(caption(commonUnit().isEmpty() ? "" : "in " + commonUnit() + ", ")), width)
-                + new SweepGrid(result, varied().get(0), means()).text(width);
+        return new SweepGrid(result, varied().get(0), columns)
+                .text(width)
+                .map(grid -> Paragraphs.blocks(caption(columns.commonUnit(), width), grid + recoveryKey(width)))
+                .orElseGet(() -> rows(whole, width));
     }
 
     /** Returns the width for which the short form of a ranking is laid out. */
@@ -325,81 +273,76 @@ public final class RankingTable {
         return width == Terminal.NONE ? USUAL_WIDTH : width;
     }
 
-    private String caption(String first) {
-        return text.heading() + " (" + first + text.caption() + ")";
+    private String caption(String unit, int width) {
+        return Paragraphs.wrapped(List.of(text.line(unit, width)), width);
+    }
+
+    private String recoveryKey(int width) {
+        return hasRecovery() ? Paragraphs.fitted(List.of(RECOVERY_KEY), width) : "";
     }
 
     private String rows(boolean whole, int width) {
         List<ComparisonResult.Entry> all = result.entries().toList();
         List<ComparisonResult.Entry> rows = whole || all.size() <= MAX_ROWS ? all : leadingRows();
-        OutputTable<ComparisonResult.Entry> table = narrowed(rows, width);
-        List<String> hidden = new ArrayList<>(columns.keySet());
-        hidden.removeAll(table.headings());
-        List<String> lines = new ArrayList<>(List.of(caption("")
-                + (result.ranksPaths() && hidden.contains(ExtraColumns.DELIVERED.heading) ? missingPaths() : "")
-                + (hidden.isEmpty() ? "" : "; --details adds columns")
-                + (rows.size() < all.size()
-                        ? "; " + rows.size() + " of " + all.size()
-                                + " rows are shown: the leading ones of a setting, and its last"
-                        : "")));
-        List<Verdict> meshes = all.stream()
-                .map(ComparisonResult.Entry::verdict)
-                .filter(Verdict::isOfMesh)
-                .toList();
-        lines.addAll(Verdict.legend(meshes, ComparisonSettings.POLICY, result.level(), ""));
-        return Paragraphs.fitted(lines, width) + table.terminal(width);
+        String omitted = rows.size() + " of " + all.size() + " rows are shown; --details prints all\n";
+        return Paragraphs.blocks(
+                caption("", width),
+                narrowed(rows, width).terminal(width) + recoveryKey(width) + (rows.size() < all.size() ? omitted : ""));
     }
 
-    /** A cost of the existing paths must not stand without the share of the others, even if their column has no room. */
-    private String missingPaths() {
-        double most = result.entries()
-                .mapToDouble(entry -> 100 - entry.candidate().mean(ExtraColumns.DELIVERED))
-                .filter(percent -> percent > 0)
-                .max()
-                .orElse(0);
-        return most == 0 ? "" : "; up to " + NumberStyle.rounded(most, 2) + " % of the paths are missing";
-    }
-
-    /** Leaves out as few columns as make the table fit. If none do, a table without a timed fault keeps all, and is split. */
+    /** Leaves out as few columns as make the table fit. If none do, it is split. */
     private OutputTable<ComparisonResult.Entry> narrowed(List<ComparisonResult.Entry> rows, int width) {
         List<String> dispensable = dispensable();
         List<OutputTable<ComparisonResult.Entry>> tables = IntStream.rangeClosed(0, dispensable.size())
                 .mapToObj(count -> dispensable.subList(0, count))
                 .map(omitted -> table(rows, varied(), heading -> !omitted.contains(heading)))
                 .toList();
-        return tables.stream()
-                .filter(table -> table.fits(width))
-                .findFirst()
-                .orElse(tables.get(hasRecovery() ? dispensable.size() : 0));
+        // The first of those columns is not worth a second line of headings.
+        return tables.get(0).fitsOneLineOfHeadings(width)
+                ? tables.get(0)
+                : tables.stream()
+                        .skip(1)
+                        .filter(table -> table.fits(width))
+                        .findFirst()
+                        .orElse(tables.get(dispensable.size()));
     }
 
     /** Returns the columns that a terminal may lose, starting with the one that says least. */
     private List<String> dispensable() {
-        if (hasRecovery()) {
-            return DISPENSABLE;
+        List<String> headings = new ArrayList<>(List.of(columns.heading(ExtraColumns.MAX_LINKS)));
+        if (result.entries()
+                .allMatch(entry -> entry.candidate().mean(ExtraColumns.DELIVERED) >= 100 - RankingNotes.EQUAL_SHARES)) {
+            headings.add(columns.heading(ExtraColumns.DELIVERED));
         }
-        boolean deliversAll = result.entries()
-                .allMatch(entry -> entry.candidate().mean(ExtraColumns.DELIVERED) >= 100 - RankingNotes.EQUAL_SHARES);
-        return deliversAll
-                ? List.of(ExtraColumns.DELIVERED.heading, ExtraColumns.MAX_LINKS.heading, "p")
-                : List.of(ExtraColumns.MAX_LINKS.heading, "p");
+        if (hasRecovery()) {
+            DISPENSABLE.forEach(column -> headings.add(columns.heading(column)));
+        }
+        headings.add(RankingColumns.P);
+        if (hasRecovery() || !varied().isEmpty()) {
+            headings.add(RankingColumns.CHANGE);
+        }
+        if (hasRecovery()) {
+            QUALIFYING.forEach(column -> headings.add(columns.heading(column)));
+        }
+        return headings;
     }
 
     private boolean hasRecovery() {
-        return beside.contains(ExtraColumns.WORST);
+        return columns.has(ExtraColumns.WORST);
     }
 
     /**
-     * Returns the few lines below a table: what the faults did, a sentence for each note that matters, and then the
-     * conclusion.
+     * Returns the few lines below a table: what the faults did, each note that matters, and the conclusion unless the
+     * table's verdict {@code best} says it.
      */
     public String closing(int terminal) {
         int width = orUsual(terminal);
+        boolean isShown = result.settings().size() == 1
+                && result.settings().get(0).leader().verdict() == Verdict.BEST;
         // The faults and the recovery take the room of further notes.
-
         return Paragraphs.fitted(faults.brief(), width)
                 + (hasRecovery() ? BriefNotes.urgent(notes.brief(), width) : BriefNotes.of(notes.brief(), width))
-                + summary.closing(BriefNotes.MAX_NOTES - notes.brief().size(), width);
+                + (isShown ? "" : Paragraphs.fitted(conclusion(), width));
     }
 
     /** Returns the notes that matter as lines of text, and with {@code details} the others too. */

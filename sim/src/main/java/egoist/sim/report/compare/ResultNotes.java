@@ -77,7 +77,7 @@ public final class ResultNotes {
         String entry = shares.keySet().stream()
                 .filter(label -> PolicyProfile.of(label).isPresent() || label.matches(".+\\.(py|java)"))
                 .findFirst()
-                .map(name -> "an entry like '{policy: " + name + ", ring: false}'")
+                .map(name -> "'{policy: " + name + ", ring: false}'")
                 .orElse("'ring: false' in a policy's entry");
         return List.of((large ? NoteKind.RING : NoteKind.SMALL_RING)
                 .note("a ring that keeps all peers connected takes up to " + percent(greatest) + " of the links of "
@@ -144,13 +144,10 @@ public final class ResultNotes {
                 .toList();
         Map<Treatment.Setting, Double> maxLinks = competitors.stream()
                 .collect(Collectors.toMap(
-                        row -> Verdict.treatment(row).setting(),
-                        row -> row.value(ResultColumn.DIRECTED_LINKS),
-                        Math::max));
+                        row -> row.treatment().setting(), row -> row.value(ResultColumn.DIRECTED_LINKS), Math::max));
         List<String> fewer = competitors.stream()
                 .filter(row -> row.value(ResultColumn.DIRECTED_LINKS)
-                        < EQUAL_LINKS
-                                * maxLinks.getOrDefault(Verdict.treatment(row).setting(), 0.0))
+                        < EQUAL_LINKS * maxLinks.getOrDefault(row.treatment().setting(), 0.0))
                 .map(Summary.Row::policy)
                 .filter(explained.negate())
                 .distinct()

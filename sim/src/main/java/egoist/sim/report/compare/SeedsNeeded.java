@@ -38,7 +38,8 @@ public final class SeedsNeeded {
         RankingText text = new RankingText(result);
         List<Gap> gaps = unclear(result);
         // Holm's correction divides the level by the number of tests that are still open.
-        double level = result.level() / gaps.size();
+        double level =
+                result.level() / gaps.stream().map(Gap::margin).distinct().count();
         String reference = result.comparison().against();
         return gaps.stream()
                 .filter(gap -> reference.isEmpty() || gap.involves(reference))
@@ -85,8 +86,8 @@ public final class SeedsNeeded {
                         && test != null
                         && test.verdict() == Difference.Verdict.SAME
                         && !(test.pValue() < result.level())) {
-                    Margin margin = new Margin(
-                            test.difference().mean(), test.difference().halfWidth(), 100 * test.relative());
+                    Margin margin =
+                            new Margin(test.tested().mean(), test.tested().halfWidth(), 100 * test.relative());
                     gaps.add(new Gap(setting, entry, reference.get(), margin));
                 }
             }

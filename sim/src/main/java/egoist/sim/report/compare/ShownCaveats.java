@@ -72,7 +72,7 @@ final class ShownCaveats {
         if (among.equals(ComparisonSettings.POLICY)) {
             notes.addAll(ResultNotes.unequalTerms(
                     folder.summary().stream()
-                            .filter(row -> limits.shown.contains(Verdict.treatment(row)))
+                            .filter(row -> limits.shown.contains(row.treatment()))
                             .toList(),
                     policy -> notes.stream()
                             .anyMatch(note -> note.kind() == NoteKind.LOST_LINKS

@@ -24,7 +24,7 @@ final class SummaryColumns {
     private final List<String> legend = new ArrayList<>();
 
     SummaryColumns(ComparisonResult result, List<Summary.Row> summary) {
-        summary.forEach(row -> rows.put(Verdict.treatment(row), row));
+        summary.forEach(row -> rows.put(row.treatment(), row));
         if (!result.comparison().group().isEmpty()
                 || !result.entries().allMatch(entry -> rows.containsKey(entry.treatment()))) {
             return;

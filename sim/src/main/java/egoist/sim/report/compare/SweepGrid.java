@@ -6,6 +6,7 @@ import egoist.sim.report.Paragraphs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -15,15 +16,16 @@ import java.util.stream.Stream;
  * parameter, such as loss rates. Each cell shows a mean result, and a symbol marks the winner of a column.
  *
  * @param axis the parameter whose values form the columns
- * @param mean formats the mean of an entry, with its interval
+ *
  */
-record SweepGrid(ComparisonResult result, String axis, Function<ComparisonResult.Entry, String> mean) {
-
-    /** Returns the table and the legend of its marks. The intervals are shown only if they fit. */
-    String text(int columns) {
-        boolean whole = table(true).lines().stream().allMatch(line -> TextWidth.of(line) <= columns);
-        return String.join("\n", table(whole).lines(columns, 1)) + "\n"
-                + Paragraphs.fitted(List.of(legend(whole)), columns);
+record SweepGrid(ComparisonResult result, String axis, RankingColumns columns) {
+    /** Returns the table and the legend of its marks; empty if it is too wide even without the intervals. */
+    Optional<String> text(int width) {
+        return Stream.of(true, false)
+                .filter(intervals -> table(intervals).lines().stream().allMatch(line -> TextWidth.of(line) <= width))
+                .findFirst()
+                .map(intervals -> String.join("\n", table(intervals).lines()) + "\n"
+                        + Paragraphs.fitted(List.of(legend(intervals)), width));
     }
 
     private String legend(boolean intervals) {
@@ -49,12 +51,12 @@ record SweepGrid(ComparisonResult result, String axis, Function<ComparisonResult
     /** Returns the headings and the rows. */
     private List<String[]> cells(boolean intervals) {
         Function<ComparisonResult.Entry, String> cell =
-                intervals ? mean : mean.andThen(text -> text.replaceFirst(" \\+-\\S+", ""));
+                intervals ? columns.means() : columns.means().andThen(text -> text.replaceFirst(" \\+-\\S+", ""));
         List<String[]> rows = new ArrayList<>();
         rows.add(row(
                 result.comparison().among() + " \\ " + axis,
                 setting -> setting.at().get(axis) + " ",
-                column -> column.heading));
+                columns::heading));
         for (String name :
                 result.entries().map(ComparisonResult.Entry::name).distinct().toList()) {
             rows.add(row(

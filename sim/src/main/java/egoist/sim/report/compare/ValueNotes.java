@@ -28,6 +28,10 @@ record ValueNotes(ComparisonResult result) {
 
     List<Note> all() {
         return Stream.of(
+                        bestPaths(),
+                        reversed(),
+                        staysSplit(),
+                        splitBefore(),
                         noPath(),
                         unsettled(),
                         smallPenalty(),
@@ -40,6 +44,41 @@ record ValueNotes(ComparisonResult result) {
                         cutOff())
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private Optional<Note> bestPaths() {
+        return doubt(Caveat.BEST_PATHS, "missing paths decide the order: the existing paths are best with ")
+                .map(note -> note.advising("'penalty: none' ranks only those"));
+    }
+
+    private Optional<Note> reversed() {
+        // After a fault, a longer run proves nothing. If a result has not settled, its own note advises one.
+        String advice = result.entries()
+                .filter(entry -> entry.caveats().contains(Caveat.REVERSED))
+                .map(entry -> entry.trend().period())
+                .filter(period -> !period.hasFault()
+                        && result.entries().noneMatch(entry -> entry.trend().isUnsettled()))
+                .map(period -> period.longer().text())
+                .findFirst()
+                .orElse("see the report's chart over time");
+        return doubt(Caveat.REVERSED, "in the last quarter of the measured time, the lead goes to ")
+                .map(note -> note.advising(advice));
+    }
+
+    /** A ranking by the recovery says this in its note on the times that are cut off. */
+    private Optional<Note> staysSplit() {
+        return doubt(Caveat.STAYS_SPLIT, "the overlay stayed split in some seeds with ")
+                .filter(note -> !result.ranksByRecovery())
+                .map(note -> note.advising("the true recovery takes longer"));
+    }
+
+    private Optional<Note> splitBefore() {
+        return doubt(Caveat.SPLIT_BEFORE, "paths were missing even before the fault with ")
+                .map(note -> note.advising("recovery need not restore those"));
+    }
+
+    private Optional<Note> doubt(Caveat caveat, String start) {
+        return note(NoteKind.DOUBTFUL_ORDER, entry -> entry.caveats().contains(caveat), start, "");
     }
 
     /** The results do not show why a path is missing, so this note gives no cause. */

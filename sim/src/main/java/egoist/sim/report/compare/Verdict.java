@@ -32,9 +32,6 @@ public enum Verdict {
     /** No test is possible, because the treatment has no value or no competitor. */
     NONE("", "");
 
-    /** Precedes the verdict of the winner in the legend of a table. */
-    public static final String STAR = "* ";
-
     private final String word;
     private final String meaning;
 
@@ -82,10 +79,6 @@ public enum Verdict {
     }
 
     public static Verdict in(Map<Treatment, Verdict> verdicts, Summary.Row row) {
-        return verdicts.getOrDefault(treatment(row), NONE);
-    }
-
-    public static Treatment treatment(Summary.Row row) {
-        return new Treatment(row.policy(), row.degree(), row.peers(), row.metric(), row.point());
+        return verdicts.getOrDefault(row.treatment(), NONE);
     }
 }

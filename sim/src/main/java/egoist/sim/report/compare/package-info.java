@@ -16,8 +16,8 @@
  *       lead.
  *   <li>{@link RankingNotes} merges the notes from {@link ShownCaveats} and {@link ValueNotes}, and selects those that
  *       matter.
- *   <li>{@link RankingText}, {@link RankingSummary}, {@link RankingTable}, {@link TradeOff} and {@link ReachCurves}
- *       only present the ranking. {@link SweepLeaders} names the best setting, and {@link RankedValues} hands the
+ *   <li>{@link RankingText}, {@link RankingColumns}, {@link RankingTable}, {@link TradeOff} and {@link ReachCurves}
+ *       only present the ranking. {@link BestSettings} names the best choices, and {@link RankedValues} hands the
  *       values to the charts.
  * </ol>
  *

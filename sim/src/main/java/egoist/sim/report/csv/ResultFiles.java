@@ -9,7 +9,6 @@ import egoist.sim.report.MeasureSummary;
 import egoist.sim.report.NumberText;
 import egoist.sim.report.OutputTable;
 import egoist.sim.report.Summary;
-import egoist.sim.report.compare.Verdict;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.ResultFile;
 import egoist.sim.sweep.Point;
@@ -281,7 +280,7 @@ public final class ResultFiles implements AutoCloseable {
     /** Returns the summary as CSV. The axes follow the columns of the first release. */
     public static String summary(List<String> axes, List<Summary.Row> rows) {
         OutputTable<Summary.Row> table = new OutputTable<>(rows);
-        table.addTreatment(Verdict::treatment);
+        table.addTreatment(Summary.Row::treatment);
         addCosts(table);
         Map<String, Function<Summary.Row, Double>> figures = summaryFigures(Summary.columns(rows));
         figures.forEach((name, figure) -> {

@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -28,45 +27,42 @@ final class CostFigures {
      */
     static List<Figure> against(
             Dimension dimension,
-            List<Summary.Row> rows,
-            Function<List<Summary.Row>, List<Subject>> subjects,
+            List<Treatment> rows,
+            Function<List<Treatment>, List<ResultSeries>> results,
             GroupFigures groups) {
         boolean peersFollow = Dimension.peersFollow(rows);
         List<String> values = dimension.values();
-        ToDoubleFunction<Summary.Row> x = dimension.isNumeric()
-                ? row -> dimension.position(Dimension.at(row, dimension.name()))
-                : row -> values.indexOf(Dimension.at(row, dimension.name()));
+        ToDoubleFunction<ResultSeries.Value> x = dimension.isNumeric()
+                ? value -> dimension.position(Dimension.at(value.treatment(), dimension.name()))
+                : value -> values.indexOf(Dimension.at(value.treatment(), dimension.name()));
         List<Figure> figures = new ArrayList<>();
-        for (Map.Entry<Treatment.Setting, List<Summary.Row>> group : Figures.groups(
-                        rows, row -> others(row, dimension.name(), peersFollow))
-                .entrySet()) {
-            if (group.getValue().stream().mapToDouble(x).distinct().count() > 1) {
-                figures.addAll(ofGroups(groups, dimension, group, x));
-                for (Subject subject : subjects.apply(group.getValue())) {
-                    figures.addAll(figure(subject, dimension, group.getKey(), series(subject, group.getValue(), x)));
-                }
+        Figures.groups(rows, row -> others(row, dimension.name(), peersFollow)).forEach((setting, own) -> {
+            if (Dimension.of(own, dimension.name()).values().size() > 1) {
+                figures.addAll(ofGroups(groups, dimension, setting, own, x));
+                results.apply(own)
+                        .forEach(result -> figures.addAll(figure(result, dimension, setting, curves(result, x))));
             }
-        }
+        });
         return figures;
     }
 
     /** Returns the charts of a run with a single setting, with the policies on the x axis. */
     static List<Figure> ofPolicies(
-            List<Summary.Row> rows, Function<List<Summary.Row>, List<Subject>> subjects, GroupFigures groups) {
+            List<Treatment> rows, Function<List<Treatment>, List<ResultSeries>> results, GroupFigures groups) {
         List<Figure> figures = new ArrayList<>();
-        for (Map.Entry<Treatment.Setting, List<Summary.Row>> group :
-                Figures.groups(rows, row -> others(row, "", false)).entrySet()) {
-            List<String> policies = Figures.policies(group.getValue());
-            figures.addAll(
-                    ofGroups(groups, new Dimension("policy", policies), group, row -> policies.indexOf(row.policy())));
-            for (Subject subject : subjects.apply(group.getValue())) {
+        Figures.groups(rows, row -> others(row, "", false)).forEach((setting, own) -> {
+            List<String> policies = own.stream().map(Treatment::policy).toList();
+            figures.addAll(ofGroups(
+                    groups, new Dimension("policy", policies), setting, own, value -> policies.indexOf(value.curve())));
+            for (ResultSeries result : results.apply(own)) {
+                List<String> names = List.copyOf(result.curves().keySet());
                 figures.addAll(figure(
-                        subject,
-                        new Dimension("policy", policies),
-                        group.getKey(),
-                        series(subject, group.getValue(), row -> policies.indexOf(row.policy()))));
+                        result,
+                        new Dimension("policy", names),
+                        setting,
+                        curves(result, value -> names.indexOf(value.curve()))));
             }
-        }
+        });
         return figures;
     }
 
@@ -74,13 +70,14 @@ final class CostFigures {
     private static List<Figure> ofGroups(
             GroupFigures groups,
             Dimension dimension,
-            Map.Entry<Treatment.Setting, List<Summary.Row>> rows,
-            ToDoubleFunction<Summary.Row> x) {
+            Treatment.Setting setting,
+            List<Treatment> rows,
+            ToDoubleFunction<ResultSeries.Value> x) {
         List<Figure> figures = new ArrayList<>();
         boolean byPolicy = !dimension.name().equals("policy");
-        for (GroupFigures.Chart chart : groups.charts(rows.getValue())) {
-            List<Figure.Series> series = groups.series(chart, byPolicy, subject -> curves(subject, rows.getValue(), x));
-            figures.addAll(figure(groups.subject(chart, ""), dimension, rows.getKey(), unlessAllZero(series)));
+        for (GroupFigures.Chart chart : groups.charts(setting.metric())) {
+            List<Figure.Series> series = groups.series(byPolicy, group -> curves(groups.result(chart, group, rows), x));
+            figures.addAll(figure(groups.result(chart, "", List.of()), dimension, setting, series));
         }
         return figures;
     }
@@ -89,7 +86,7 @@ final class CostFigures {
      * Returns a row's setting without the variable that is on the x axis. Rows for which this method returns equal
      * settings are drawn in the same chart.
      */
-    private static Treatment.Setting others(Summary.Row row, String dimension, boolean peersFollow) {
+    private static Treatment.Setting others(Treatment row, String dimension, boolean peersFollow) {
         Map<String, String> point = new LinkedHashMap<>(row.point().values());
         boolean axis = point.remove(dimension) != null;
         return new Treatment.Setting(
@@ -99,9 +96,9 @@ final class CostFigures {
                 new Point(point));
     }
 
-    /** Returns the results that every study has. */
+    /** Returns the results that every study has beside its cost. */
     static List<Subject> subjects(List<Summary.Row> rows) {
-        List<Subject> subjects = new ArrayList<>(List.of(cost(rows), ratio(rows)));
+        List<Subject> subjects = new ArrayList<>();
         subjects.add(new Subject(
                 "unreachable-share",
                 "Pairs without a path",
@@ -111,41 +108,6 @@ final class CostFigures {
                 row -> row.figure(ResultColumn.UNREACHABLE_SHARE)));
         subjects.addAll(rewiringAndEfficiency(rows.get(0).metric()));
         return subjects;
-    }
-
-    static Subject cost(List<Summary.Row> rows) {
-        String metric = rows.get(0).metric();
-        StudyCost.Kind kind = StudyCost.Kind.of(rows);
-        return new Subject(
-                "cost",
-                Figures.quantity(metric) + kind.words(),
-                Treatment.widerIsBetter(metric)
-                        ? "Mean over peers and seeds of the bandwidth a peer has to all others; more is better."
-                        : "Mean over peers and seeds of a peer's cost; less is better.",
-                kind.axisLabel(metric),
-                Summary.Row::cost,
-                CostFigures::missingPaths);
-    }
-
-    static Subject ratio(List<Summary.Row> rows) {
-        String metric = rows.get(0).metric();
-        String words = StudyCost.Kind.of(rows).words();
-        String quantity = Figures.quantity(metric).toLowerCase(Locale.ROOT);
-        return new Subject(
-                "ratio",
-                "Ratio to best response",
-                Figures.quantity(metric) + words
-                        + " divided by that of best response in the same network, seed by seed; "
-                        + (Treatment.widerIsBetter(metric) ? "below" : "above") + " 1 is worse than best response.",
-                words.isEmpty()
-                        ? quantity + " / " + quantity + " of best response"
-                        : "ratio of " + quantity + "s" + words,
-                Summary.Row::ratio,
-                CostFigures::missingPaths);
-    }
-
-    private static Remark missingPaths(Summary.Row row) {
-        return Remark.noPath(row.value(ResultColumn.UNREACHABLE_SHARE));
     }
 
     private static List<Subject> rewiringAndEfficiency(String metric) {
@@ -165,18 +127,21 @@ final class CostFigures {
                         row -> row.figure(ResultColumn.EFFICIENCY)));
     }
 
+    /** Returns nothing if all values are 0. */
     private static List<Figure> figure(
-            Subject subject, Dimension dimension, Treatment.Setting setting, List<Figure.Series> series) {
-        return series.isEmpty()
+            ResultSeries result, Dimension dimension, Treatment.Setting setting, List<Figure.Series> series) {
+        return series.stream()
+                        .flatMapToDouble(curve -> Arrays.stream(curve.y()))
+                        .allMatch(y -> y == 0)
                 ? List.of()
                 : List.of(new Figure(
-                        subject.id() + "-" + dimension.name(),
+                        result.id() + "-" + dimension.name(),
                         Figure.Kind.LINES,
                         new Figure.Words(
-                                subject.title() + against(dimension.name()),
-                                subject.caption(),
+                                result.names().title() + against(dimension.name()),
+                                result.names().caption(),
                                 label(dimension.name()) + (dimension.isPercent() ? " (%)" : ""),
-                                subject.label()),
+                                result.names().label()),
                         setting,
                         dimension.isNumeric() ? List.of() : dimension.labels(),
                         series));
@@ -199,42 +164,27 @@ final class CostFigures {
         };
     }
 
-    private static List<Figure.Series> series(
-            Subject subject, List<Summary.Row> rows, ToDoubleFunction<Summary.Row> x) {
-        return unlessAllZero(curves(subject, rows, x));
-    }
-
-    private static List<Figure.Series> unlessAllZero(List<Figure.Series> series) {
-        return series.stream()
-                        .flatMapToDouble(curve -> Arrays.stream(curve.y()))
-                        .anyMatch(y -> y != 0)
-                ? series
-                : List.of();
-    }
-
-    private static List<Figure.Series> curves(
-            Subject subject, List<Summary.Row> rows, ToDoubleFunction<Summary.Row> x) {
+    private static List<Figure.Series> curves(ResultSeries result, ToDoubleFunction<ResultSeries.Value> x) {
         List<Figure.Series> series = new ArrayList<>();
-        for (Map.Entry<String, List<Summary.Row>> policy :
-                Figures.groups(rows, Summary.Row::policy).entrySet()) {
-            List<Summary.Row> points = policy.getValue().stream()
-                    .filter(row -> !Double.isNaN(subject.value().apply(row).mean()))
+        result.curves().forEach((name, values) -> {
+            List<ResultSeries.Value> points = values.stream()
+                    .filter(value -> !Double.isNaN(value.mean().mean()))
                     .sorted(Comparator.comparingDouble(x))
                     .toList();
             if (!points.isEmpty()) {
                 series.add(new Figure.Series(
-                        policy.getKey(),
+                        name,
                         points.stream().mapToDouble(x).toArray(),
                         points.stream()
-                                .mapToDouble(row -> subject.value().apply(row).mean())
+                                .mapToDouble(value -> value.mean().mean())
                                 .toArray(),
                         points.stream()
-                                .mapToDouble(row -> subject.value().apply(row).halfWidth())
+                                .mapToDouble(value -> value.mean().halfWidth())
                                 .toArray(),
-                        policy.getKey(),
-                        points.stream().map(subject.remark()).toList()));
+                        values.get(values.size() - 1).treatment().policy(),
+                        points.stream().map(ResultSeries.Value::remark).toList()));
             }
-        }
+        });
         return series;
     }
 }

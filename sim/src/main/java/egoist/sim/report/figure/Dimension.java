@@ -2,7 +2,7 @@ package egoist.sim.report.figure;
 
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Percentages;
-import egoist.sim.report.Summary;
+import egoist.sim.report.Treatment;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,7 +36,7 @@ record Dimension(String name, List<String> values) {
      * Returns the dimensions that a run varies: the swept settings, then n and k. The number of peers is omitted if a
      * swept setting, such as a data file, determines it.
      */
-    static List<Dimension> of(List<Summary.Row> rows) {
+    static List<Dimension> of(List<Treatment> rows) {
         Set<String> names = axes(rows);
         if (!peersFollow(rows)) {
             names.add(PEERS);
@@ -49,7 +49,7 @@ record Dimension(String name, List<String> values) {
     }
 
     /** Returns the dimensions in the order of their charts: the swept settings, then k and n. */
-    static List<Dimension> ordered(List<Summary.Row> rows) {
+    static List<Dimension> ordered(List<Treatment> rows) {
         return of(rows).stream()
                 .sorted(Comparator.comparing(dimension -> dimension.name.equals(PEERS)))
                 .toList();
@@ -57,36 +57,36 @@ record Dimension(String name, List<String> values) {
 
     /**
      * Returns the dimension (a swept setting, n or k) with the given name, holding the values that it has in the
-     * summary rows. The dimension is returned even if all rows have the same value.
+     * rows. The dimension is returned even if all rows have the same value.
      */
-    static Dimension of(List<Summary.Row> rows, String name) {
+    static Dimension of(List<Treatment> rows, String name) {
         return new Dimension(name, values(rows, name));
     }
 
-    private static Set<String> axes(List<Summary.Row> rows) {
+    private static Set<String> axes(List<Treatment> rows) {
         Set<String> names = new LinkedHashSet<>();
         rows.forEach(row -> names.addAll(row.point().values().keySet()));
         return names;
     }
 
     /** Returns whether the number of peers varies and is determined by a swept setting. */
-    static boolean peersFollow(List<Summary.Row> rows) {
+    static boolean peersFollow(List<Treatment> rows) {
         return axes(rows).stream().anyMatch(axis -> followsFrom(axis, rows));
     }
 
-    private static boolean followsFrom(String axis, List<Summary.Row> rows) {
+    private static boolean followsFrom(String axis, List<Treatment> rows) {
         return values(rows, PEERS).size() > 1
                 && Figures.groups(rows, row -> at(row, axis)).values().stream()
                         .allMatch(there -> values(there, PEERS).size() == 1);
     }
 
     /** Returns a row's value of the named dimension. */
-    static String at(Summary.Row row, String name) {
+    static String at(Treatment row, String name) {
         String value = row.point().values().get(name);
         return value != null ? value : Integer.toString(name.equals(PEERS) ? row.peers() : row.degree());
     }
 
-    private static List<String> values(List<Summary.Row> rows, String name) {
+    private static List<String> values(List<Treatment> rows, String name) {
         List<String> values = rows.stream().map(row -> at(row, name)).distinct().toList();
         return areNumbers(values)
                 ? sorted(values, Comparator.comparingDouble(Dimension::number))

@@ -9,16 +9,15 @@ import egoist.sim.report.results.FolderModes;
 import egoist.sim.report.results.GroupSummary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
-import egoist.sim.result.ResultColumn;
 import egoist.sim.scenario.Mode;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -41,7 +40,7 @@ public final class Figures {
 
     /** Returns the charts of results without a ranking. */
     public static List<Figure> of(ResultFolder folder, Predicate<Point> at) {
-        return of(folder, RankedResult.NONE, at);
+        return of(folder, RankedSeries.NONE, at);
     }
 
     /**
@@ -49,36 +48,28 @@ public final class Figures {
      *
      * @param at selects the points of the sweep to include
      */
-    public static List<Figure> of(ResultFolder folder, RankedResult ranked, Predicate<Point> at) {
+    public static List<Figure> of(ResultFolder folder, RankedSeries ranked, Predicate<Point> at) {
         return of(folder, ranked, at, Long.MAX_VALUE);
     }
 
     /** Returns the charts of results without a ranking, up to a size limit. */
     public static List<Figure> ofAllPoints(ResultFolder folder) {
-        return ofAllPoints(folder, RankedResult.NONE);
+        return ofAllPoints(folder, RankedSeries.NONE);
     }
 
     /**
      * Returns the charts of all points of a sweep for the HTML report, up to a size limit. Cost charts come before
      * detail charts.
      */
-    public static List<Figure> ofAllPoints(ResultFolder folder, RankedResult ranked) {
+    public static List<Figure> ofAllPoints(ResultFolder folder, RankedSeries ranked) {
         return of(folder, ranked, point -> true, MAX_POINTS);
     }
 
-    private static List<Figure> of(ResultFolder folder, RankedResult ranked, Predicate<Point> at, long maxPoints) {
-        Map<String, Subject> subjects = ranked.subjects();
-        Function<List<Summary.Row>, List<Subject>> subject =
-                rows -> List.of(Objects.requireNonNull(subjects.get(rows.get(0).metric())));
+    private static List<Figure> of(ResultFolder folder, RankedSeries ranked, Predicate<Point> at, long maxPoints) {
         Map<List<Object>, Figure> unplaced = new LinkedHashMap<>();
-        Map<String, String> policies = ranked.policies();
-        for (Figure own : costs(ranked.rows(at), subject, new GroupFigures(List.of()), maxPoints)) {
-            List<Figure.Series> series = own.series().stream()
-                    .map(curve -> curve.named(curve.name(), policies.getOrDefault(curve.name(), "")))
-                    .toList();
-            unplaced.put(List.of(own.id(), own.setting()), own.with(own.words(), series));
-        }
-        List<Figure> figures = usual(new ResultsByPoint(folder, StudyCost.of(folder, ranked.name())), at, maxPoints);
+        costs(ranked.treatments(at), rows -> List.of(ranked.of(rows)), new GroupFigures(List.of()), maxPoints)
+                .forEach(own -> unplaced.put(List.of(own.id(), own.setting()), own));
+        List<Figure> figures = usual(new ResultsByPoint(folder, CostSeries.of(folder, ranked.name())), at, maxPoints);
         figures.replaceAll(usual -> {
             Figure own = unplaced.remove(List.of(usual.id(), usual.setting()));
             return own == null ? usual : replacing(usual, own);
@@ -98,7 +89,7 @@ public final class Figures {
     }
 
     private static List<Figure> usual(ResultsByPoint results, Predicate<Point> at, long maxPoints) {
-        List<Figure> figures = costs(results.summary(at), results::subjects, results.groups, maxPoints);
+        List<Figure> figures = costs(results.treatments(at), results::series, results.groups, maxPoints);
         long numbers = 0;
         for (Point point : results.points().stream().filter(at).toList()) {
             if (numbers < maxPoints) {
@@ -121,18 +112,18 @@ public final class Figures {
 
     /** Returns the cost charts: against each swept setting, then against k, then against n. */
     private static List<Figure> costs(
-            List<Summary.Row> rows,
-            Function<List<Summary.Row>, List<Subject>> subjects,
+            List<Treatment> rows,
+            Function<List<Treatment>, List<ResultSeries>> results,
             GroupFigures groups,
             long maxPoints) {
         List<Dimension> dimensions = Dimension.ordered(rows);
         if (dimensions.isEmpty()) {
-            return new ArrayList<>(CostFigures.ofPolicies(rows, subjects, groups));
+            return new ArrayList<>(CostFigures.ofPolicies(rows, results, groups));
         }
         List<Figure> figures = new ArrayList<>();
         for (Dimension dimension : dimensions) {
             if (figures.isEmpty() || numbers(figures) < maxPoints) {
-                figures.addAll(CostFigures.against(dimension, rows, subjects, groups));
+                figures.addAll(CostFigures.against(dimension, rows, results, groups));
             }
         }
         return figures;
@@ -161,10 +152,11 @@ public final class Figures {
         private final JsonNode warmups;
         private final Set<Treatment> baselines;
         private final Function<Point, String> mode;
-        private final ResultColumn cost;
+        private final CostSeries cost;
+        private final Map<Treatment, Summary.Row> rows = new HashMap<>();
 
-        ResultsByPoint(ResultFolder folder, StudyCost cost) {
-            this.cost = cost.column();
+        ResultsByPoint(ResultFolder folder, CostSeries cost) {
+            this.cost = cost;
             this.applications = ApplicationFigures.of(folder);
             this.own = new OwnFigures(folder);
             this.recovery = new RecoveryFigures(folder);
@@ -176,31 +168,37 @@ public final class Figures {
                     .filter(treatment -> treatment.policy().equals(UntouchedLinks.START))
                     .collect(Collectors.toSet());
             this.mode = FolderModes.byPoint(folder);
-            this.summary = groups(cost.rows(), Summary.Row::point);
+            folder.summary().forEach(row -> rows.put(row.treatment(), row));
+            this.summary = groups(folder.summary(), Summary.Row::point);
             this.paths = groups(folder.paths(), row -> row.treatment().point());
             this.samples = groups(folder.samples(), row -> row.treatment().point());
             this.overhead = groups(folder.overhead(), row -> row.treatment().point());
         }
 
         /** Returns the results to plot against each variable of the run. */
-        List<Subject> subjects(List<Summary.Row> rows) {
-            return Stream.of(
+        List<ResultSeries> series(List<Treatment> treatments) {
+            List<Summary.Row> shown = treatments.stream().map(rows::get).toList();
+            List<ResultSeries> all = new ArrayList<>();
+            Stream.of(
                             own.subjects(),
-                            applications.stream().flatMap(each -> each.subjects(rows)),
-                            recovery.subjects(rows),
-                            CostFigures.subjects(rows).stream())
+                            applications.stream().flatMap(each -> each.subjects(shown)),
+                            recovery.subjects(shown))
                     .flatMap(Function.identity())
-                    .toList();
+                    .forEach(subject -> all.add(subject.of(shown)));
+            all.addAll(List.of(cost.costs(shown), cost.ratios(shown)));
+            CostFigures.subjects(shown).forEach(subject -> all.add(subject.of(shown)));
+            return all;
         }
 
         Set<Point> points() {
             return summary.keySet();
         }
 
-        List<Summary.Row> summary(Predicate<Point> at) {
+        List<Treatment> treatments(Predicate<Point> at) {
             return summary.entrySet().stream()
                     .filter(point -> at.test(point.getKey()))
                     .flatMap(point -> point.getValue().stream())
+                    .map(Summary.Row::treatment)
                     .toList();
         }
 
@@ -216,7 +214,7 @@ public final class Figures {
                     warmup,
                     Mode.GAME.toString().equals(mode.apply(point)),
                     baselines,
-                    cost));
+                    cost.column()));
             figures.addAll(OverheadFigures.of(overhead.getOrDefault(point, List.of())));
             return figures;
         }

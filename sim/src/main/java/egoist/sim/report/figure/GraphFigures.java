@@ -159,7 +159,7 @@ final class GraphFigures {
     }
 
     private List<MeasureMean> of(Summary.Row row, String measure) {
-        Treatment treatment = new Treatment(row.policy(), row.degree(), row.peers(), row.metric(), row.point());
+        Treatment treatment = row.treatment();
         return means.getOrDefault(treatment, List.of()).stream()
                 .filter(mean -> mean.measure().equals(measure) && mean.value().count() > 0)
                 .toList();

@@ -1,7 +1,6 @@
 package egoist.sim.report.figure;
 
 import egoist.sim.report.Interval;
-import egoist.sim.report.Summary;
 import egoist.sim.report.Treatment;
 import egoist.sim.report.results.GroupSummary;
 import egoist.sim.result.GroupColumns;
@@ -38,12 +37,12 @@ final class GroupFigures {
                 rows.stream().map(row -> row.treatment().policy()).distinct().toList();
     }
 
-    /** Returns the charts of the given rows, which share a metric; empty if the run has no groups. */
-    List<Chart> charts(List<Summary.Row> rows) {
+    /** Returns the charts of a metric; empty if the run has no groups. */
+    List<Chart> charts(String metric) {
         if (groups.isEmpty()) {
             return List.of();
         }
-        String metric = rows.get(0).metric();
+
         return List.of(
                 new Chart(
                         ResultColumn.PATH_COST,
@@ -74,21 +73,23 @@ final class GroupFigures {
     }
 
     /** Returns the texts of a chart, with the values of one group. */
-    Subject subject(Chart chart, String group) {
-        return new Subject(
+    ResultSeries result(Chart chart, String group, List<Treatment> rows) {
+        return new ResultSeries(
                 PREFIX + chart.column.name(),
-                chart.title,
-                chart.caption,
-                chart.label,
-                row -> value(row, group, chart.column),
-                row -> chart.column.equals(ResultColumn.PATH_COST)
-                        ? Remark.noPath(value(row, group, ResultColumn.UNREACHABLE_SHARE)
-                                .mean())
-                        : Remark.NONE);
+                new ResultSeries.Names(chart.title, chart.caption, chart.label),
+                rows.stream()
+                        .map(row -> new ResultSeries.Value(
+                                row.policy(),
+                                row,
+                                value(row, group, chart.column),
+                                chart.column.equals(ResultColumn.PATH_COST)
+                                        ? Remark.noPath(value(row, group, ResultColumn.UNREACHABLE_SHARE)
+                                                .mean())
+                                        : Remark.NONE))
+                        .toList());
     }
 
-    private Interval value(Summary.Row row, String group, ResultColumn column) {
-        Treatment treatment = new Treatment(row.policy(), row.degree(), row.peers(), row.metric(), row.point());
+    private Interval value(Treatment treatment, String group, ResultColumn column) {
         GroupSummary summary = summaries.get(new Key(treatment, group));
         // A mean of only the seeds in which a message arrived would hide the failures.
         boolean partial = summary != null
@@ -102,12 +103,12 @@ final class GroupFigures {
      * Returns the curves of a chart for all groups.
      *
      * @param byPolicy whether each policy has its own curves, as opposed to being a position on the x axis
-     * @param curves returns the curve of each policy for a subject
+     * @param curves returns the curve of each policy for a group
      */
-    List<Figure.Series> series(Chart chart, boolean byPolicy, Function<Subject, List<Figure.Series>> curves) {
+    List<Figure.Series> series(boolean byPolicy, Function<String, List<Figure.Series>> curves) {
         List<Figure.Series> series = new ArrayList<>();
         for (String group : groups) {
-            List<Figure.Series> own = curves.apply(subject(chart, group));
+            List<Figure.Series> own = curves.apply(group);
             if (byPolicy) {
                 own.forEach(curve -> series.add(curve.named(name(group, curve.name()), curve.name())));
             } else if (!own.isEmpty()) {

@@ -74,10 +74,7 @@ final class OwnFigures {
                         caption(outcome),
                         label(outcome),
                         row -> means.getOrDefault(outcome.name(), Map.of())
-                                .getOrDefault(
-                                        new Treatment(
-                                                row.policy(), row.degree(), row.peers(), row.metric(), row.point()),
-                                        Interval.NONE)));
+                                .getOrDefault(row.treatment(), Interval.NONE)));
     }
 
     /** Returns the charts of the series for each setting at a point of the sweep. */

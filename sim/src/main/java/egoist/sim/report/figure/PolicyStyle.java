@@ -69,7 +69,7 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
     }
 
     /** Returns those styles, and one for each further curve of the ranked result, such as a class of messages. */
-    public static Map<String, PolicyStyle> all(ResultFolder folder, RankedResult ranked) {
+    public static Map<String, PolicyStyle> all(ResultFolder folder, RankedSeries ranked) {
         Map<String, PolicyStyle> styles = all(folder);
         styles.putAll(inTurn(ranked.policies().keySet().stream()
                 .filter(curve -> !styles.containsKey(curve))

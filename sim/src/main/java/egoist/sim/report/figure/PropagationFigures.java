@@ -130,7 +130,7 @@ final class PropagationFigures {
     }
 
     private List<MeasureMean> complete(Summary.Row row, String measure) {
-        Treatment treatment = new Treatment(row.policy(), row.degree(), row.peers(), row.metric(), row.point());
+        Treatment treatment = row.treatment();
         List<MeasureMean> own = means.getOrDefault(treatment, List.of());
         Set<String> cutOff = own.stream()
                 .filter(mean -> mean.measure().equals(DeliveryLog.CUT_OFF))

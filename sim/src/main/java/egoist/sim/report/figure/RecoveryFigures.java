@@ -51,12 +51,12 @@ final class RecoveryFigures {
                 subject(
                         RecoveryMeasures.WORST,
                         "Worst share of pairs without a path",
-                        "The greatest share between a fault and the recovery; less is better.",
+                        "The mean of each seed's greatest share between a fault and the recovery; less is better.",
                         "worst share of pairs without a path"),
                 subject(
                         RecoveryMeasures.RECOVERY,
                         "Time to recover",
-                        "The time until no more paths are missing than before the fault."
+                        "The time from the last start or end of a fault until no more paths are missing than before it."
                                 + (split.isEmpty()
                                         ? ""
                                         : " Some seeds ended first with " + split + ", so their true time is longer."),
@@ -78,7 +78,7 @@ final class RecoveryFigures {
     }
 
     private Interval mean(Summary.Row row, String measure) {
-        Treatment treatment = new Treatment(row.policy(), row.degree(), row.peers(), row.metric(), row.point());
+        Treatment treatment = row.treatment();
         return observations
                 .values(treatment, measure)
                 .requiring(observations.planned(treatment).stream())

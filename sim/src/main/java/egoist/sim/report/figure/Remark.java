@@ -26,6 +26,10 @@ public record Remark(String missing, double percent, boolean isLowerBound, boole
         return new Remark(NO_PATH, 100 * share, false, false);
     }
 
+    Remark barred(boolean barred) {
+        return new Remark(missing, percent, isLowerBound, barred);
+    }
+
     /** Returns the missing share, such as {@code 3.6 %}; empty if nothing is missing. */
     public String share() {
         return percent > 0 ? NumberStyle.rounded(percent, 2) + " %" : "";

@@ -2,6 +2,7 @@ package egoist.sim.report.figure;
 
 import egoist.sim.report.Interval;
 import egoist.sim.report.Summary;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -21,5 +22,16 @@ record Subject(
     /** Creates a quantity that needs no remarks. */
     Subject(String id, String title, String caption, String label, Function<Summary.Row, Interval> value) {
         this(id, title, caption, label, value, row -> Remark.NONE);
+    }
+
+    /** Reads the quantity from some rows. */
+    ResultSeries of(List<Summary.Row> rows) {
+        return new ResultSeries(
+                id,
+                new ResultSeries.Names(title, caption, label),
+                rows.stream()
+                        .map(row -> new ResultSeries.Value(
+                                row.policy(), row.treatment(), value.apply(row), remark.apply(row)))
+                        .toList());
     }
 }

@@ -9,7 +9,6 @@ import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -26,7 +25,8 @@ import java.util.stream.Collectors;
  */
 public record SweepMap(
         String value,
-        RankedResult.Names names,
+        ResultSeries.Names names,
+        boolean moreIsBetter,
         String metric,
         String x,
         String y,
@@ -75,72 +75,78 @@ public record SweepMap(
 
     /** Returns the names of the dimensions that a run varies: the swept settings, then n and k. */
     public static List<String> dimensions(List<Summary.Row> rows) {
-        return Dimension.of(rows).stream().map(Dimension::name).toList();
+        return Dimension.of(rows.stream().map(Summary.Row::treatment).toList()).stream()
+                .map(Dimension::name)
+                .toList();
     }
 
     /** Returns a row's value of the named dimension. */
     public static String at(Summary.Row row, String dimension) {
-        return Dimension.at(row, dimension);
+        return Dimension.at(row.treatment(), dimension);
     }
 
     /**
      * Returns the heat maps over two dimensions, for each combination of the other dimensions. Those of the ranked
      * result come first.
      *
-     * @param rows those of the {@link StudyCost} at the selected points of the sweep
+     * @param rows those at the selected points of the sweep
      */
-    public static List<SweepMap> of(List<Summary.Row> rows, RankedResult ranked, String x, String y) {
+    public static List<SweepMap> of(List<Summary.Row> rows, CostSeries cost, RankedSeries ranked, String x, String y) {
         List<String> others = dimensions(rows).stream()
                 .filter(name -> !name.equals(x) && !name.equals(y))
                 .toList();
         Set<Point> points = rows.stream().map(Summary.Row::point).collect(Collectors.toSet());
-        Map<String, Subject> subjects = ranked.subjects();
         Map<List<Object>, SweepMap> maps = new LinkedHashMap<>();
-        Figures.groups(ranked.rows(points::contains), row -> page(row, others)).forEach((page, own) -> {
-            Subject subject = Objects.requireNonNull(subjects.get(page.metric));
-            RankedResult.Names names = Objects.requireNonNull(ranked.names().get(page.metric));
-            map(subject, names, page, own, x, y).ifPresent(map -> maps.put(List.of(map.value, page), map));
-        });
-        Figures.groups(rows, row -> page(row, others)).forEach((page, own) -> {
-            for (Subject subject :
-                    List.of(ranked.judged(CostFigures.cost(own)), ranked.judged(CostFigures.ratio(own)))) {
-                RankedResult.Names names =
-                        new RankedResult.Names(subject.title(), subject.label(), Treatment.widerIsBetter(page.metric));
-                map(subject, names, page, own, x, y).ifPresent(map -> maps.putIfAbsent(List.of(map.value, page), map));
+        Figures.groups(ranked.treatments(points::contains), row -> page(row, others))
+                .forEach((page, own) -> map(ranked.of(own), ranked.maximised().contains(page.metric), page, x, y)
+                        .ifPresent(map -> maps.put(List.of(map.value, page), map)));
+        Figures.groups(rows, row -> page(row.treatment(), others)).forEach((page, own) -> {
+            for (ResultSeries result : List.of(cost.costs(own), cost.ratios(own))) {
+                map(ranked.judged(result), Treatment.widerIsBetter(page.metric), page, x, y)
+                        .ifPresent(map -> maps.putIfAbsent(List.of(map.value, page), map));
             }
         });
         return List.copyOf(maps.values());
     }
 
-    private static Page page(Summary.Row row, List<String> others) {
+    private static Page page(Treatment row, List<String> others) {
         Map<String, String> held = new LinkedHashMap<>();
         others.forEach(name -> held.put(name, Dimension.at(row, name)));
         return new Page(row.metric(), held);
     }
 
     /** Returns nothing unless the rows have the quantity, and several values of both dimensions. */
-    private static Optional<SweepMap> map(
-            Subject subject, RankedResult.Names names, Page page, List<Summary.Row> rows, String x, String y) {
+    private static Optional<SweepMap> map(ResultSeries result, boolean moreIsBetter, Page page, String x, String y) {
+        List<Treatment> rows =
+                result.values().stream().map(ResultSeries.Value::treatment).toList();
         Dimension across = Dimension.of(rows, x);
         Dimension up = Dimension.of(rows, y);
         List<Layer> layers = new ArrayList<>();
-        for (Map.Entry<String, List<Summary.Row>> policy :
-                Figures.groups(rows, Summary.Row::policy).entrySet()) {
-            List<Field> fields = policy.getValue().stream()
-                    .filter(row -> !Double.isNaN(subject.value().apply(row).mean()))
-                    .map(row -> new Field(
-                            across.values().indexOf(Dimension.at(row, x)),
-                            up.values().indexOf(Dimension.at(row, y)),
-                            subject.value().apply(row).mean(),
-                            subject.value().apply(row).halfWidth(),
-                            subject.remark().apply(row)))
+        result.curves().forEach((name, values) -> {
+            List<Field> fields = values.stream()
+                    .filter(value -> !Double.isNaN(value.mean().mean()))
+                    .map(value -> new Field(
+                            across.values().indexOf(Dimension.at(value.treatment(), x)),
+                            up.values().indexOf(Dimension.at(value.treatment(), y)),
+                            value.mean().mean(),
+                            value.mean().halfWidth(),
+                            value.remark()))
                     .toList();
             if (!fields.isEmpty()) {
-                layers.add(new Layer(policy.getKey(), fields));
+                layers.add(new Layer(name, fields));
             }
-        }
+        });
         return Optional.of(new SweepMap(
-                        subject.id(), names, page.metric, x, y, across.labels(), up.labels(), page.held, layers))
+                        result.id(),
+                        result.names(),
+                        moreIsBetter,
+                        page.metric,
+                        x,
+                        y,
+                        across.labels(),
+                        up.labels(),
+                        page.held,
+                        layers))
                 .filter(map -> !layers.isEmpty() && map.columns.size() > 1 && map.rows.size() > 1);
     }
 

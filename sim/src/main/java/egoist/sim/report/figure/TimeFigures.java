@@ -41,7 +41,7 @@ final class TimeFigures {
      * @param game whether the samples come from mode {@code game}, which takes one after each epoch. In the other
      *     modes, the time between samples is unrelated to the peers' epochs.
      * @param baselines the treatments that keep the links of the key {@code start}, with which the others begin
-     * @param cost the column of the {@link StudyCost}
+     * @param cost the column of the {@link CostSeries}
      */
     static List<Figure> of(
             List<Sample> samples, double warmupSeconds, boolean game, Set<Treatment> baselines, ResultColumn cost) {
@@ -50,10 +50,10 @@ final class TimeFigures {
                 Figures.groups(samples, sample -> sample.treatment().setting()).entrySet()) {
             String metric = group.getKey().metric();
             ToDoubleFunction<Sample> value = cost.equals(ResultColumn.COST) ? Sample::cost : Sample::pathCost;
-            StudyCost.Kind kind = group.getValue().stream()
-                    .map(sample -> StudyCost.Kind.of(
+            CostSeries.Kind kind = group.getValue().stream()
+                    .map(sample -> CostSeries.Kind.of(
                             metric, value.applyAsDouble(sample), sample.pathCost(), sample.unreachablePairs() > 0))
-                    .reduce(StudyCost.Kind.ALL_PAIRS, StudyCost.Kind::and);
+                    .reduce(CostSeries.Kind.ALL_PAIRS, CostSeries.Kind::and);
             List<Sample> start = group.getValue().stream()
                     .filter(sample -> sample.epoch() == 1 && baselines.contains(sample.treatment()))
                     .toList();
@@ -69,7 +69,7 @@ final class TimeFigures {
     }
 
     private static List<Quantity> subjects(
-            String metric, StudyCost.Kind kind, ToDoubleFunction<Sample> cost, boolean game) {
+            String metric, CostSeries.Kind kind, ToDoubleFunction<Sample> cost, boolean game) {
         String when = when(game);
         return List.of(
                 new Quantity(

@@ -6,8 +6,8 @@
  *   <li>Data of a chart: {@link Figure} for curves or bars, {@link SweepMap} for a heat map, and {@link OverlayLinks}
  *       with {@link PeerPositions} and {@link Land} for a map of the links.
  *   <li>Builders: {@code Figures} calls the other classes whose names end in {@code Figures}. {@link CostFigures} plots
- *       each {@link Subject} against each {@link Dimension}.
- *   <li>What they show: {@link RankedResult} comes first, {@link StudyCost} is the only cost, and a {@link Remark}
+ *       each {@link ResultSeries} against each {@link Dimension}. A {@link Subject} reads a series from the summary.
+ *   <li>What they show: {@link RankedSeries} comes first, {@link CostSeries} is the only cost, and a {@link Remark}
  *       stands beside a value that could mislead.
  *   <li>Appearance: {@link PolicyStyle}, {@link Palette}, {@link Marker}, {@link ValueAxis} and {@link BandOverlap}.
  * </ul>

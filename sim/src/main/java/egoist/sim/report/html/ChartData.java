@@ -5,9 +5,10 @@ import static egoist.sim.report.html.ReportData.numbers;
 import static egoist.sim.report.html.ReportData.valueAxis;
 
 import egoist.sim.report.Summary;
+import egoist.sim.report.figure.CostSeries;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Period;
-import egoist.sim.report.figure.RankedResult;
+import egoist.sim.report.figure.RankedSeries;
 import egoist.sim.report.figure.Remark;
 import egoist.sim.report.figure.SweepMap;
 import java.util.ArrayList;
@@ -95,13 +96,13 @@ final class ChartData {
      * Returns heat maps for each pair of the run's dimensions (swept settings, n and k), starting with the first two
      * dimensions. No more maps are added once the page has its maximum number of heat map cells.
      */
-    static List<Map<String, Object>> maps(List<Summary.Row> summary, RankedResult ranked) {
+    static List<Map<String, Object>> maps(List<Summary.Row> summary, CostSeries cost, RankedSeries ranked) {
         List<String> dimensions = SweepMap.dimensions(summary);
         List<Map<String, Object>> maps = new ArrayList<>();
         long fields = 0;
         for (int y = 1; y < dimensions.size(); y++) {
             for (int x = 0; x < y && (maps.isEmpty() || fields + summary.size() <= MAX_HEAT_MAP_CELLS); x++) {
-                SweepMap.of(summary, ranked, dimensions.get(x), dimensions.get(y)).stream()
+                SweepMap.of(summary, cost, ranked, dimensions.get(x), dimensions.get(y)).stream()
                         .filter(map -> map.layers().stream().anyMatch(ChartData::varies))
                         .forEach(map -> maps.add(map(map)));
                 fields += summary.size();
@@ -117,7 +118,7 @@ final class ChartData {
         map.put("title", sweep.title());
         map.put("name", sweep.names().title());
         map.put("label", sweep.names().label());
-        map.put("moreIsBetter", sweep.names().moreIsBetter());
+        map.put("moreIsBetter", sweep.moreIsBetter());
         map.put(
                 "range",
                 numbers(new double[] {sweep.range().getMin(), sweep.range().getMax()}));

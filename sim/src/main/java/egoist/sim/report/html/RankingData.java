@@ -1,12 +1,11 @@
 package egoist.sim.report.html;
 
+import egoist.sim.report.compare.BestSettings;
 import egoist.sim.report.compare.ComparisonResult;
 import egoist.sim.report.compare.FaultLines;
-import egoist.sim.report.compare.RankingSummary;
 import egoist.sim.report.compare.RankingTable;
 import egoist.sim.report.compare.RankingText;
 import egoist.sim.report.compare.ReachCurves;
-import egoist.sim.report.compare.SweepLeaders;
 import egoist.sim.report.compare.TradeOff;
 import egoist.sim.report.compare.Verdict;
 import egoist.sim.report.figure.Figure;
@@ -15,7 +14,6 @@ import egoist.sim.report.figure.ValueAxis;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.ComparisonSettings;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,31 +35,24 @@ final class RankingData {
         data.put("heading", text.heading());
         data.put("caption", text.caption());
         data.put("faults", new FaultLines(result).all());
-        SweepLeaders leaders = new SweepLeaders(result);
-        data.put("overview", result.settings().size() > 1 ? new RankingSummary(result).overview() : "");
+        data.put("overview", result.settings().size() > 1 ? text.conclusion() : "");
         List<String> headings = table.table(List.of(), List.of()).headings();
         data.put("headings", headings);
-        data.put(
-                "essential",
-                SweepLeaders.essentialColumns().stream()
-                        .filter(headings::contains)
-                        .toList());
+        data.put("essential", table.essentialColumns());
         data.put("legend", table.legend());
         Iterator<Map<String, @Nullable Object>> values = table.data().objects().iterator();
         Map<String, List<ComparisonResult.Setting>> byMetric =
                 Figures.groups(result.settings(), ComparisonResult.Setting::metric);
-        Map<Map<String, String>, Integer> places = new HashMap<>();
-        leaders.bestFirst().forEach(setting -> places.put(setting.at(), places.size()));
-        List<ComparisonResult.Setting> best = leaders.best();
+        List<ComparisonResult.Setting> best = new BestSettings(result).settings();
         List<Map<String, Object>> settings = new ArrayList<>();
         for (ComparisonResult.Setting setting : result.settings()) {
             Map<String, Object> each = new LinkedHashMap<>();
             each.put("label", text.label(setting));
             each.put("at", setting.at());
-            each.put("place", places.getOrDefault(setting.at(), 0));
+
             each.put("best", best.contains(setting));
-            each.put("leaders", leaders.leaders(setting));
-            each.put("remarks", leaders.remarks(setting));
+            each.put("leaders", text.leaders(setting));
+
             each.put("sentence", text.sentence(setting));
             each.put(
                     "chart",

@@ -2,18 +2,18 @@ package egoist.sim.report.html;
 
 import egoist.cli.Version;
 import egoist.sim.report.Decimals;
+import egoist.sim.report.Interval;
 import egoist.sim.report.NumberText;
 import egoist.sim.report.Summary;
 import egoist.sim.report.Treatment;
 import egoist.sim.report.compare.ComparisonResult;
 import egoist.sim.report.compare.ModeSummary;
 import egoist.sim.report.compare.RankedValues;
-import egoist.sim.report.compare.Verdict;
+import egoist.sim.report.figure.CostSeries;
 import egoist.sim.report.figure.Figures;
 import egoist.sim.report.figure.Land;
 import egoist.sim.report.figure.PolicyStyle;
-import egoist.sim.report.figure.RankedResult;
-import egoist.sim.report.figure.StudyCost;
+import egoist.sim.report.figure.RankedSeries;
 import egoist.sim.report.figure.SweepMap;
 import egoist.sim.report.figure.ValueAxis;
 import egoist.sim.report.results.FolderModes;
@@ -47,8 +47,11 @@ final class ReportData {
     private ReportData() {}
 
     static Map<String, Object> of(ResultFolder folder, Optional<ComparisonResult> result) {
-        RankedResult ranked = RankedValues.of(result, folder);
-        List<Summary.Row> summary = StudyCost.of(folder, ranked.name()).rows();
+        RankedSeries ranked = RankedValues.of(result, folder);
+        List<Summary.Row> summary = folder.summary();
+        CostSeries cost = CostSeries.of(folder, ranked.name());
+        Map<Treatment, Interval> costs = cost.costs(summary).means();
+        Map<Treatment, Interval> ratios = cost.ratios(summary).means();
         TopologyData topology = TopologyData.of(folder);
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("meta", meta(folder));
@@ -80,12 +83,11 @@ final class ReportData {
         data.put(
                 "summary",
                 summary.stream()
-                        .map(row -> row(row, entries.get(Verdict.treatment(row)), leaders))
+                        .map(row -> row(row, costs, ratios, entries.get(row.treatment()), leaders))
                         .toList());
         Map<String, String> headings = new TreeMap<>();
         Figures.groups(summary, Summary.Row::metric)
-                .forEach((metric, rows) ->
-                        headings.put(metric, StudyCost.Kind.of(rows).heading(metric)));
+                .forEach((metric, rows) -> headings.put(metric, cost.kind(rows).heading(metric)));
         data.put("costHeadings", headings);
         data.put(
                 "groups",
@@ -94,7 +96,7 @@ final class ReportData {
                         .map(ReportData::group)
                         .toList());
         data.put("modes", ModeData.of(ModeSummary.of(folder), OwnOutcome.in(folder.manifest())));
-        data.put("decimals", decimals(summary));
+        data.put("decimals", decimals(summary, cost));
         data.put("dimensions", SweepMap.dimensions(summary));
         JsonNode manifest = folder.manifest();
         data.put(
@@ -106,7 +108,7 @@ final class ReportData {
                         .filter(ChartData::varies)
                         .map(figure -> ChartData.withFaults(figure, manifest))
                         .toList());
-        data.put("maps", ChartData.maps(summary, ranked));
+        data.put("maps", ChartData.maps(summary, cost, ranked));
         data.put("worlds", topology.placements());
         data.put("topologies", topology.runs());
         data.put("omitted", topology.omitted());
@@ -154,13 +156,12 @@ final class ReportData {
     }
 
     /** Returns the number of decimals to show, by metric and column. */
-    private static Map<String, Map<String, Integer>> decimals(List<Summary.Row> summary) {
+    private static Map<String, Map<String, Integer>> decimals(List<Summary.Row> summary, CostSeries cost) {
         Map<String, Map<String, Integer>> decimals = new LinkedHashMap<>();
         Figures.groups(summary, Summary.Row::metric).forEach((metric, rows) -> {
             Map<String, Integer> columns = new LinkedHashMap<>();
-            columns.put("cost", Decimals.of(rows.stream().map(Summary.Row::cost).toList()));
-            columns.put(
-                    "ratio", Decimals.of(rows.stream().map(Summary.Row::ratio).toList()));
+            columns.put("cost", Decimals.of(cost.costs(rows).means().values()));
+            columns.put("ratio", Decimals.of(cost.ratios(rows).means().values()));
             rows.get(0)
                     .figures()
                     .keySet()
@@ -174,7 +175,13 @@ final class ReportData {
     }
 
     private static Map<String, Object> row(
-            Summary.Row row, ComparisonResult.@Nullable Entry entry, Set<Treatment> leaders) {
+            Summary.Row row,
+            Map<Treatment, Interval> costs,
+            Map<Treatment, Interval> ratios,
+            ComparisonResult.@Nullable Entry entry,
+            Set<Treatment> leaders) {
+        Interval cost = costs.getOrDefault(row.treatment(), Interval.NONE);
+        Interval ratio = ratios.getOrDefault(row.treatment(), Interval.NONE);
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("policy", row.policy());
         map.put("k", row.degree());
@@ -182,16 +189,16 @@ final class ReportData {
         map.put("metric", row.metric());
         map.put("point", row.point().toString());
         map.put("at", row.point().values());
-        map.put("seeds", row.cost().count());
-        map.put("cost", number(row.cost().mean()));
-        map.put("half", number(row.cost().halfWidth()));
-        map.put("ratio", number(row.ratio().mean()));
-        map.put("ratioHalf", number(row.ratio().halfWidth()));
+        map.put("seeds", cost.count());
+        map.put("cost", number(cost.mean()));
+        map.put("half", number(cost.halfWidth()));
+        map.put("ratio", number(ratio.mean()));
+        map.put("ratioHalf", number(ratio.halfWidth()));
         row.figures().forEach((column, value) -> {
             map.put(column.name(), number(value.mean()));
             map.put(column.name() + "Half", number(value.halfWidth()));
         });
-        map.put("leads", leaders.contains(Verdict.treatment(row)));
+        map.put("leads", leaders.contains(row.treatment()));
         map.put("verdict", entry == null ? "" : entry.verdict().word());
         return map;
     }

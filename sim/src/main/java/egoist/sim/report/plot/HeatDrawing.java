@@ -118,7 +118,7 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
 
     /** Converts a position between the smallest and the largest value to one between the best and the worst. */
     private double place(double share) {
-        return map.names().moreIsBetter() ? 1 - share : share;
+        return map.moreIsBetter() ? 1 - share : share;
     }
 
     private void paintAxes(Graphics2D graphics, int height, double across, double up, int width) {
@@ -166,7 +166,7 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
         }
         graphics.setColor(Legend.INK);
         Fonts.center(graphics, map.names().label(), 12, width / 2.0, 14, width);
-        boolean more = map.names().moreIsBetter();
+        boolean more = map.moreIsBetter();
         Fonts.writeTo(graphics, (more ? "worse " : "better ") + text(shared.yMin()), 12, left - 8, 33);
         Fonts.write(graphics, text(shared.yMax()) + (more ? " better" : " worse"), 12, left + bar + 8, 33);
     }

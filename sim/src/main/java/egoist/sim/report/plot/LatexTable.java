@@ -8,11 +8,10 @@ import egoist.sim.report.Treatment;
 import egoist.sim.report.compare.ComparisonResult;
 import egoist.sim.report.compare.FolderComparisons;
 import egoist.sim.report.compare.Ranking;
-import egoist.sim.report.compare.RankingSummary;
 import egoist.sim.report.compare.RankingTable;
 import egoist.sim.report.compare.RankingText;
 import egoist.sim.report.compare.Verdict;
-import egoist.sim.report.figure.StudyCost;
+import egoist.sim.report.figure.CostSeries;
 import egoist.sim.report.figure.SweepMap;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.ResultColumn;
@@ -50,9 +49,11 @@ public final class LatexTable {
     public static String of(ResultFolder folder) {
         Optional<ComparisonResult> study = FolderComparisons.ofStudy(folder, note -> {});
         Optional<ComparisonResult> byCost = rankingOfCosts(folder, study);
-        List<Summary.Row> rows = StudyCost.of(
-                        folder, byCost.map(result -> result.outcome().name()).orElse(""))
-                .rows();
+        List<Summary.Row> rows = folder.summary();
+        CostSeries series = CostSeries.of(
+                folder, byCost.map(result -> result.outcome().name()).orElse(""));
+        Map<Treatment, Interval> costs = series.costs(rows).means();
+        Map<Treatment, Interval> ratios = series.ratios(rows).means();
         Optional<Footnotes> caveats =
                 byCost.map(result -> new Footnotes(result, result.entries().toList()));
         Map<Treatment, Verdict> verdicts = FolderComparisons.verdicts(
@@ -61,13 +62,13 @@ public final class LatexTable {
         boolean metrics = rows.stream().map(Summary.Row::metric).distinct().count() > 1;
         Map<String, Function<Summary.Row, Interval>> figures = new LinkedHashMap<>();
         String metric = metrics || rows.isEmpty() ? "" : rows.get(0).metric();
-        String cost = StudyCost.Kind.of(rows).heading(metric);
-        figures.put(cost, Summary.Row::cost);
+        String cost = series.kind(rows).heading(metric);
+        figures.put(cost, row -> costs.getOrDefault(row.treatment(), Interval.NONE));
         if (rows.stream().anyMatch(row -> row.value(ResultColumn.UNREACHABLE_SHARE) > 0)) {
             figures.put("share without a path", row -> row.figure(ResultColumn.UNREACHABLE_SHARE));
         }
-        if (rows.stream().anyMatch(row -> !Double.isNaN(row.ratio().mean()))) {
-            figures.put("ratio to best response", Summary.Row::ratio);
+        if (ratios.values().stream().anyMatch(ratio -> !Double.isNaN(ratio.mean()))) {
+            figures.put("ratio to best response", row -> ratios.getOrDefault(row.treatment(), Interval.NONE));
         }
         figures.put("links changed / epoch", row -> row.figure(ResultColumn.LINKS));
 
@@ -92,7 +93,7 @@ public final class LatexTable {
             Verdict verdict = Verdict.in(verdicts, row);
             cells.add(marked(row.policy(), verdict)
                     + (row.value(ResultColumn.UNCONVERGED) > 0 ? "$^\\circ$" : "")
-                    + caveats.map(all -> all.marks(Verdict.treatment(row))).orElse("")
+                    + caveats.map(all -> all.marks(row.treatment())).orElse("")
                     + (verdict == Verdict.INCOMPLETE || verdict == Verdict.DELIVERS_LESS
                             ? " (" + verdict.word() + ")"
                             : ""));
@@ -153,7 +154,7 @@ public final class LatexTable {
         });
         return Stream.of(
                                 List.of(text.heading() + " (" + text.caption() + ")"),
-                                new RankingSummary(result).sentences(),
+                                layout.conclusion(),
                                 layout.paperLegend())
                         .flatMap(List::stream)
                         .map(line -> "% " + line.replaceAll("\\s+", " ") + "\n")

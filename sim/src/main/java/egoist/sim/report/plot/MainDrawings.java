@@ -2,10 +2,10 @@ package egoist.sim.report.plot;
 
 import egoist.sim.policy.PolicyProfile;
 import egoist.sim.report.Summary;
+import egoist.sim.report.compare.BestSettings;
 import egoist.sim.report.compare.ComparisonResult;
-import egoist.sim.report.compare.SweepLeaders;
 import egoist.sim.report.figure.Figure;
-import egoist.sim.report.figure.RankedResult;
+import egoist.sim.report.figure.RankedSeries;
 import egoist.sim.report.figure.SweepMap;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * <p>An experiment may have the same type of chart for several values of a parameter. This class then prefers the value
  * that the experiment's HTML report displays by default. If there is a separate chart for each neighbour selection
  * policy, it prefers the policy {@code best-response}. If that policy was not simulated, it prefers the policy that
- * leads the best setting. A heat map always shows that leader.
+ * leads most settings. A heat map always shows that leader.
  */
 final class MainDrawings {
     /**
@@ -38,7 +38,7 @@ final class MainDrawings {
     private final String rankedOverTime;
     private final String leader;
 
-    MainDrawings(List<Summary.Row> rows, RankedResult ranked) {
+    MainDrawings(List<Summary.Row> rows, RankedSeries ranked) {
         this.rankedOverTime = ranked.overTimeId();
         this.leader = ranked.leader();
         for (String dimension : SweepMap.dimensions(rows)) {
@@ -67,7 +67,7 @@ final class MainDrawings {
         Set<Map<String, String>> best = drawings.stream()
                 .filter(RankingDrawing.class::isInstance)
                 .limit(1)
-                .flatMap(ranking -> new SweepLeaders(((RankingDrawing) ranking).result()).best().stream())
+                .flatMap(ranking -> new BestSettings(((RankingDrawing) ranking).result()).settings().stream())
                 .map(ComparisonResult.Setting::at)
                 .collect(Collectors.toSet());
         List<Drawing> few = new ArrayList<>();

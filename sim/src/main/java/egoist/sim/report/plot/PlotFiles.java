@@ -7,14 +7,14 @@ import egoist.sim.report.compare.FolderComparisons;
 import egoist.sim.report.compare.RankedValues;
 import egoist.sim.report.compare.Ranking;
 import egoist.sim.report.compare.ReachCurves;
+import egoist.sim.report.figure.CostSeries;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
 import egoist.sim.report.figure.Land;
 import egoist.sim.report.figure.OverlayLinks;
 import egoist.sim.report.figure.Period;
 import egoist.sim.report.figure.PolicyStyle;
-import egoist.sim.report.figure.RankedResult;
-import egoist.sim.report.figure.StudyCost;
+import egoist.sim.report.figure.RankedSeries;
 import egoist.sim.report.figure.SweepMap;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.sweep.Point;
@@ -110,7 +110,7 @@ public final class PlotFiles {
             return GraphFiles.write(links.toExport(), directory, choice.epoch);
         }
         Fonts.load();
-        RankedResult ranked =
+        RankedSeries ranked =
                 RankedValues.of(result.or(() -> FolderComparisons.byDefault(folder, Ranking.LEVEL, 0)), folder);
         List<Drawing> drawings = drawings(folder, ranked, choice, links.toDraw());
         result.ifPresent(
@@ -213,7 +213,7 @@ public final class PlotFiles {
     }
 
     private static List<Drawing> drawings(
-            ResultFolder folder, RankedResult ranked, Choice choice, List<OverlayLinks> topologies) {
+            ResultFolder folder, RankedSeries ranked, Choice choice, List<OverlayLinks> topologies) {
         List<Drawing> drawings = new ArrayList<>();
         Map<String, PolicyStyle> styles = PolicyStyle.all(folder, ranked);
         List<Figure> figures = Figures.of(folder, ranked, choice.at);
@@ -246,8 +246,9 @@ public final class PlotFiles {
         return drawings;
     }
 
-    private static List<SweepMap> maps(ResultFolder folder, RankedResult ranked, Choice choice) {
-        List<Summary.Row> rows = StudyCost.of(folder, ranked.name()).rows().stream()
+    private static List<SweepMap> maps(ResultFolder folder, RankedSeries ranked, Choice choice) {
+        CostSeries cost = CostSeries.of(folder, ranked.name());
+        List<Summary.Row> rows = folder.summary().stream()
                 .filter(row -> choice.at.test(row.point()))
                 .toList();
         List<String> varied = SweepMap.dimensions(rows);
@@ -257,8 +258,8 @@ public final class PlotFiles {
                 throw new RefusalException("a heat map needs two dimensions that the run varies"
                         + (varied.isEmpty() ? ", but it varies none" : ": " + String.join(", ", varied)));
             }
-            return SweepMap.of(rows, ranked, asked.get(0), asked.get(1));
+            return SweepMap.of(rows, cost, ranked, asked.get(0), asked.get(1));
         }
-        return varied.size() > 1 ? SweepMap.of(rows, ranked, varied.get(0), varied.get(1)) : List.of();
+        return varied.size() > 1 ? SweepMap.of(rows, cost, ranked, varied.get(0), varied.get(1)) : List.of();
     }
 }

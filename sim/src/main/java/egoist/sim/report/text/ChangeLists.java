@@ -105,10 +105,7 @@ public final class ChangeLists {
         String text = lists.stream()
                 .limit(MAX_PRINTED_LISTS)
                 .map(list -> "\n" + AdviceText.wrapped(List.of(title(list)), columns)
-                        + table(list, MAX_PRINTED_STEPS)
-                                .plain(columns == Terminal.NONE ? WIDTH : columns)
-                                .stripTrailing()
-                        + "\n")
+                        + table(list, MAX_PRINTED_STEPS).terminal(columns == Terminal.NONE ? WIDTH : columns))
                 .collect(Collectors.joining());
         boolean complete = lists.size() <= MAX_PRINTED_LISTS
                 && lists.stream().allMatch(list -> list.steps.size() <= MAX_PRINTED_STEPS + 1);

@@ -128,8 +128,8 @@ public final class ComparisonTable {
                 row -> over(sides, row, ComparisonResult.Sides::b) + style(row).text(row.meanB()));
         table.add("difference" + unit, row -> style(row).text(row.difference().mean()));
         table.add("+-95 %", row -> style(row).text(row.difference().halfWidth()));
-        table.add("change %", row -> NumberText.fixed(row.relative() * 100, 2));
-        table.add("p", row -> row.pValue() < 0.0005 ? "<0.001" : NumberText.fixed(row.pValue(), 3));
+        table.add("change %", Difference::changeText);
+        table.add("p", Difference::pText);
         table.addLeft(names.b + " is", ComparisonTable::verdict);
         if (lacksDeliveries(sides)) {
             table.add(
@@ -140,7 +140,7 @@ public final class ComparisonTable {
         String footer = footer(comparison, mode, names);
         return format == Format.MARKDOWN
                 ? table.markdown() + "\n" + footer
-                : table.terminal(columns) + Terminal.fitted(footer, columns, 2);
+                : Paragraphs.blocks(table.terminal(columns), Terminal.fitted(footer, columns, 2));
     }
 
     /** Returns the word that precedes a mean if it is only a lower bound. */

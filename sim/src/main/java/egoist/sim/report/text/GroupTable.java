@@ -16,7 +16,7 @@ import java.util.List;
 public final class GroupTable {
     private static final String LEGEND = """
         path cost: from the group's peers to all peers that they reach in the final overlay
-        out, in: links that a peer of the group opened, and links that others opened to it
+        links out, links in: links that a peer of the group opened, and links that others opened to it
         90 % (ms): time until 90 % of all peers have a message from the group
         """;
 
@@ -47,13 +47,16 @@ public final class GroupTable {
                             100 * row.figure(ResultColumn.UNREACHABLE_SHARE).mean(), 1));
         }
         table.add(
-                "out",
+                "links out",
                 row -> NumberText.fixed(row.figure(GroupColumns.LINKS_OUT).mean(), 1));
         table.add(
-                "in", row -> NumberText.fixed(row.figure(GroupColumns.LINKS_IN).mean(), 1));
-        table.add("90 % (ms)", row -> withInterval(row, GroupColumns.PROPAGATION_P90, 0));
-        return table.terminal(columns)
-                + (legend || columns != Terminal.NONE ? Terminal.fitted(LEGEND, columns, 2) : "");
+                "links in",
+                row -> NumberText.fixed(row.figure(GroupColumns.LINKS_IN).mean(), 1));
+        if (rows.stream()
+                .anyMatch(row -> row.figure(GroupColumns.PROPAGATION_P90).count() > 0)) {
+            table.add("90 % (ms)", row -> withInterval(row, GroupColumns.PROPAGATION_P90, 0));
+        }
+        return table.terminal(columns) + (legend ? Terminal.fitted(LEGEND, columns, 2) : "");
     }
 
     private static String withInterval(GroupSummary row, ResultColumn column, int decimals) {

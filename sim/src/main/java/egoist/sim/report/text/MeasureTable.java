@@ -1,11 +1,12 @@
 package egoist.sim.report.text;
 
-import egoist.cli.Terminal;
 import egoist.sim.measure.RecoveryMeasures;
 import egoist.sim.messages.DeliveryLog;
+import egoist.sim.report.Interval;
 import egoist.sim.report.MeasureSummary;
 import egoist.sim.report.OutputTable;
 import egoist.sim.report.Treatment;
+import egoist.sim.report.figure.Figures;
 import egoist.sim.result.NumberStyle;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,7 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Formats a terminal table with the additional results of an experiment, such as the delivery times of messages.
+ * Formats a terminal table with the additional results of an experiment, such as the delivery times of messages. It has a
+ * row for each result and setting, and a column for each policy.
  * Results that consist of many values, such as distributions, are left out and appear only in the CSV files.
  */
 public final class MeasureTable {
@@ -47,13 +49,9 @@ public final class MeasureTable {
                 .toList();
         Map<String, Double> greatest = new HashMap<>();
         shown.forEach(row -> greatest.merge(row.measure(), Math.abs(row.value().mean()), Math::max));
-        Function<MeasureSummary.Row, NumberStyle> styles = row -> style(greatest.getOrDefault(row.measure(), 0.0));
-        OutputTable<MeasureSummary.Row> table = new OutputTable<>(shown);
-        table.addLeft("measure", row -> row.measure() + (row.at().isEmpty() ? "" : ":" + row.at()));
-        table.add("n", MeasureSummary.Row::peers);
-        table.add("k", MeasureSummary.Row::degree);
-        table.addLeft("policy", MeasureTable::policy);
-        table.endKeys();
+        if (shown.isEmpty()) {
+            return "";
+        }
         Set<Map.Entry<Treatment, String>> cutOff = rows.stream()
                 .filter(row -> row.measure().endsWith(DeliveryLog.CUT_OFF))
                 .map(row ->
@@ -63,20 +61,32 @@ public final class MeasureTable {
                 .filter(row -> row.measure().equals(RecoveryMeasures.UNRECOVERED)
                         && row.value().mean() > 0)
                 .forEach(row -> cutOff.add(Map.entry(MeasureSummary.treatment(row), RecoveryMeasures.RECOVERY)));
-        table.add(
-                "mean",
-                row -> (cutOff.contains(Map.entry(MeasureSummary.treatment(row), row.measure())) ? "over " : "")
-                        + styles.apply(row).text(row.value().mean()));
-        table.add(
-                "+-95 %",
-                row -> styles.apply(row).beside(row.value().mean(), row.value().halfWidth()));
-        table.add("ratio to BR", row -> new NumberStyle(3).text(row.ratio().mean()));
-        table.add(
-                "+-95 %",
-                row -> new NumberStyle(3).beside(row.ratio().mean(), row.ratio().halfWidth()));
-        return shown.isEmpty()
-                ? ""
-                : Terminal.fitted("Further measures (BR: best response)\n", columns, 2) + table.terminal(columns);
+        Function<MeasureSummary.Row, String> cell = row -> cell(
+                row,
+                style(greatest.getOrDefault(row.measure(), 0.0)),
+                cutOff.contains(Map.entry(MeasureSummary.treatment(row), row.measure())));
+        List<List<MeasureSummary.Row>> lines = List.copyOf(Figures.groups(
+                        shown,
+                        row -> List.of(name(row), MeasureSummary.treatment(row).setting()))
+                .values());
+        OutputTable<List<MeasureSummary.Row>> table = new OutputTable<>(lines);
+        table.addLeft("measure", line -> name(line.get(0)));
+        table.varyingSettings(line -> MeasureSummary.treatment(line.get(0))).forEach(table::addLeft);
+        table.endKeys();
+        for (String policy : Figures.groups(shown, MeasureSummary.Row::policy).keySet()) {
+            table.add(
+                    policy,
+                    line -> line.stream()
+                            .filter(row -> row.policy().equals(policy))
+                            .map(cell)
+                            .findAny()
+                            .orElse(""));
+        }
+        return table.terminal(columns);
+    }
+
+    private static String name(MeasureSummary.Row row) {
+        return row.measure() + (row.at().isEmpty() ? "" : ":" + row.at());
     }
 
     /** Returns the style that gives the largest mean of a measure four significant digits. */
@@ -84,11 +94,9 @@ public final class MeasureTable {
         return new NumberStyle(Math.min(MAX_DECIMALS, NumberStyle.decimals(greatest == 0 ? 1 : greatest, DIGITS)));
     }
 
-    private static String policy(MeasureSummary.Row row) {
-        return row.policy()
-                + (row.point().values().isEmpty() ? "" : " (" + row.point() + ")")
-                + (row.value().count() < row.seeds()
-                        ? " (" + row.value().count() + " of " + row.seeds() + " seeds)"
-                        : "");
+    private static String cell(MeasureSummary.Row row, NumberStyle style, boolean cutOff) {
+        Interval value = row.value();
+        return (cutOff ? "over " + style.text(value.mean()) : style.text(value.mean(), value.halfWidth()))
+                + (value.count() < row.seeds() ? " (" + value.count() + " of " + row.seeds() + " seeds)" : "");
     }
 }

@@ -67,7 +67,7 @@ public final class ModeTables {
         table.add(ratio, row -> OutputTable.styled(row.ratio(), RATIO_DECIMALS));
         return switch (format) {
             case TABLE ->
-                "\n" + table.terminal(columns)
+                table.terminal(columns)
                         + Terminal.fitted(
                                 ratio + ": the ratio in the same network, seed by seed; " + FILE
                                         + " has every result and measure\n",

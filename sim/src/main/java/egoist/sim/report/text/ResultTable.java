@@ -2,7 +2,6 @@ package egoist.sim.report.text;
 
 import egoist.sim.report.OutputTable;
 import egoist.sim.report.Summary;
-import egoist.sim.report.compare.Verdict;
 import egoist.sim.report.csv.ResultFiles;
 import egoist.sim.result.ResultColumn;
 import java.util.LinkedHashMap;
@@ -47,7 +46,7 @@ public final class ResultTable {
     /** Formats the rows as a JSON document that also has the given fields. */
     public static String json(List<Summary.Row> rows, Map<String, Object> fields) {
         OutputTable<Summary.Row> table = new OutputTable<>(rows);
-        table.addTreatment(Verdict::treatment);
+        table.addTreatment(Summary.Row::treatment);
         table.addAxes(axes(rows), Summary.Row::point);
         ResultFiles.addCosts(table);
         Summary.columns(rows).forEach(column -> table.add(column.summaryColumn(), row -> row.value(column)));

@@ -1,9 +1,9 @@
 package egoist.sim.report.whatif;
 
+import egoist.sim.report.compare.Gaps;
 import egoist.sim.report.compare.Judge;
 import egoist.sim.report.compare.Ranking;
 import egoist.sim.report.compare.SeedsNeeded;
-import egoist.sim.result.ResultColumn;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -17,8 +17,8 @@ import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
  *
  * @param today the results of the overlay's current links. For a new overlay, those of the policy that it would get by default
  * @param running the results of the policy and k that the overlay runs, if they are known
- * @param adapts whether that policy chooses links by their costs. If it does not, its results show only other random
- *     links.
+ * @param adapts whether that policy keeps improving its links by their costs. If it does not, its results show only
+ *     other links than those that the nodes keep.
  * @param alternatives the results of all other policies except full meshes, the best first
  */
 record Advice(AdviceRow today, Optional<AdviceRow> running, boolean adapts, List<AdviceRow> alternatives) {
@@ -112,11 +112,8 @@ record Advice(AdviceRow today, Optional<AdviceRow> running, boolean adapts, List
         return Judge.pValue(differences(row));
     }
 
+    /** Returns the gaps that a ranking would test. */
     private double[] differences(AdviceRow row) {
-        AdviceRow baseline = baseline();
-        return IntStream.range(0, row.runs().size())
-                .mapToDouble(seed -> row.runs().get(seed).value(ResultColumn.PATH_COST)
-                        - baseline.runs().get(seed).value(ResultColumn.PATH_COST))
-                .toArray();
+        return Gaps.of(baseline().pathCosts(), row.pathCosts()).bySeed();
     }
 }

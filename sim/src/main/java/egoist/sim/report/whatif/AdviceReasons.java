@@ -24,6 +24,9 @@ final class AdviceReasons {
     private static final String MIN_GAIN = Math.round(100 * Advice.MIN_GAIN) + " %";
     private static final int MAX_NAMES = 3;
 
+    /** Why the recommended policy is preferred to one with slightly shorter paths. */
+    private static final String HUBS = ", which avoids hubs and so loses fewer paths in a crash";
+
     private enum Reason {
         CANNOT_BE_DEPLOYED,
         LACKS_PATHS,
@@ -47,8 +50,9 @@ final class AdviceReasons {
                 .filter(row -> change.isEmpty() && row.obstacle().isEmpty() && looksBetter(row))
                 .filter(row -> !row.equals(advice.baseline()) || !advice.adapts())
                 .toList();
-        Stream<AdviceRow> best = advice.alternatives().stream()
-                .limit(1)
+        Stream<AdviceRow> best = Stream.concat(
+                        advice.alternatives().stream().limit(1),
+                        advice.candidates().stream().limit(1))
                 .filter(row -> AdviceRow.BEST_FIRST.compare(row, change.orElse(advice.baseline())) < 0);
         Stream.concat(best, lookingBetter.stream())
                 .distinct()
@@ -80,11 +84,6 @@ final class AdviceReasons {
         return Advice.isWorthwhile(row, advice.baseline()) ? Reason.NOT_SIGNIFICANT : Reason.SMALL_GAIN;
     }
 
-    /** Returns the rows whose results the sentences state. */
-    Stream<AdviceRow> rows() {
-        return explained.values().stream().map(rows -> rows.get(0));
-    }
-
     List<String> sentences() {
         List<String> sentences = new ArrayList<>();
         explained.forEach((reason, rows) -> {
@@ -107,8 +106,8 @@ final class AdviceReasons {
                         + " for " + name(baseline) + ". " + moreLinks(row) + " may connect them.";
             case ONLY_OTHER_LINKS ->
                 "The row of the running policy has shorter paths only because it drew other links; nodes keep theirs."
-                        + " '--set policies=...' compares policies that choose links by their delays.";
-            case SMALL_LEAD -> start + "its paths are " + compared(row, change.orElseThrow(), "only ") + ".";
+                        + " '--set policies=...' compares policies that keep improving their links.";
+            case SMALL_LEAD -> start + "its paths are " + compared(row, change.orElseThrow(), "only ") + HUBS + ".";
             case SMALL_GAIN -> start + smallGain(row);
             case NOT_SIGNIFICANT ->
                 start + "its paths are " + compared(row, baseline, "") + ", but with "
@@ -125,8 +124,10 @@ final class AdviceReasons {
                     + seeds(4 * row.runs().size()) + " may decide it.";
         }
         return "its paths are " + compared(row, baseline, "only ")
-                + (advice.isNew() ? ", and must be shorter by " : ", and a deployment must shorten those by ")
-                + MIN_GAIN + (looksBetter(row) ? ". Run what-if again when the overlay has settled." : ".");
+                + (advice.isNew() && baseline.isRecommended()
+                        ? HUBS
+                        : ", and a deployment must shorten those by " + MIN_GAIN)
+                + (looksBetter(row) ? ". Run what-if again when the overlay has settled." : ".");
     }
 
     private String compared(AdviceRow row, AdviceRow other, String beforeGain) {

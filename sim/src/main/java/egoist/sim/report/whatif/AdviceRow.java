@@ -36,6 +36,12 @@ record AdviceRow(Treatment treatment, List<ResultRows.Run> runs, String entry, S
         return mean(ResultColumn.PATH_COST);
     }
 
+    double[] pathCosts() {
+        return runs.stream()
+                .mapToDouble(run -> run.value(ResultColumn.PATH_COST))
+                .toArray();
+    }
+
     /** Returns the share of pairs without a path. It is rounded, so that equal numbers of pairs give equal shares. */
     double missing() {
         return Math.rint(1e8 * mean(ResultColumn.UNREACHABLE_SHARE)) / 1e8;

@@ -1,17 +1,19 @@
 package egoist.sim.report.whatif;
 
-import egoist.sim.deploy.DeployFacts;
 import egoist.sim.report.Treatment;
+import egoist.sim.report.compare.OverlayRows;
+import egoist.sim.report.results.ChangeStep;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
-import egoist.sim.scenario.PresentOverlay;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -20,82 +22,59 @@ import tools.jackson.databind.JsonNode;
  * alternative policies. These results are the input for the recommendation.
  *
  * @param meshes the policies that link to all peers, which are shown as a bound
- * @param facts the manifest's field {@link AdviceText#FACTS}
+ * @param planned the best list of single changes to the present links, if the study has one
+ * @param facts the manifest's field {@link OverlayRows#FACTS}
  */
-record AdviceRows(Advice advice, List<AdviceRow> meshes, JsonNode facts) {
-    /** Returns nothing for other studies, and for a part of one, whose missing rows could change the verdict. */
+record AdviceRows(Advice advice, List<AdviceRow> meshes, Optional<Planned> planned, JsonNode facts) {
+    /** @param steps the changes of the first seed, as they are listed */
+    record Planned(AdviceRow row, List<ChangeStep> steps) {}
+
+    /** Returns nothing unless the folder has the finished study of a real overlay. */
     static Optional<AdviceRows> of(ResultFolder folder) {
-        JsonNode manifest = folder.manifest();
-        JsonNode facts = manifest.path(AdviceText.FACTS);
-        if (!facts.isObject() || isPartial(manifest)) {
-            return Optional.empty();
-        }
+        return OverlayRows.of(folder).map(overlay -> of(folder, overlay));
+    }
+
+    private static AdviceRows of(ResultFolder folder, OverlayRows overlay) {
+        Map<Treatment, AdviceRow> rows = rows(folder, overlay);
+        AdviceRow today = Objects.requireNonNull(rows.remove(overlay.baseline()));
+        Optional<AdviceRow> running = overlay.running().map(rows::remove);
+        List<AdviceRow> others =
+                rows.values().stream().sorted(AdviceRow.BEST_FIRST).toList();
+        Map<Treatment, NavigableMap<Integer, List<ChangeStep>>> changes = ChangeStep.read(folder);
+        Optional<Planned> planned = others.stream()
+                .flatMap(row -> Stream.ofNullable(changes.get(row.treatment()))
+                        .map(seeds -> seeds.firstEntry().getValue())
+                        .map(steps -> new Planned(row, steps.subList(1, steps.size()))))
+                .filter(list -> !list.steps.isEmpty())
+                .findFirst();
+        Map<Boolean, List<AdviceRow>> byMesh = others.stream()
+                .filter(row -> !overlay.policy(row.treatment()).isMissingNode())
+                .collect(Collectors.groupingBy(
+                        row -> Treatment.isMesh(row.treatment().policy())));
+        boolean adapts = overlay.facts().path("running").path("adapts").asBoolean(true);
+        return new AdviceRows(
+                new Advice(today, running, adapts, byMesh.getOrDefault(false, List.of())),
+                byMesh.getOrDefault(true, List.of()).stream().limit(1).toList(),
+                planned,
+                overlay.facts());
+    }
+
+    private static Map<Treatment, AdviceRow> rows(ResultFolder folder, OverlayRows overlay) {
         Map<Treatment, List<ResultRows.Run>> runs = folder.runs().stream()
-                .filter(run -> run.treatment().metric().equals("delay"))
-                // The row of planned changes is no policy that nodes could follow, so it has no facts.
-                .filter(run -> run.treatment().policy().equals(PresentOverlay.TODAY)
-                        || facts.path("rows").valueStream().anyMatch(row -> names(row, "", run.treatment())))
+                .filter(run -> run.treatment().metric().equals("delay")
+                        && overlay.links().containsKey(run.treatment()))
                 .sorted(Comparator.comparingInt(ResultRows.Run::seed))
                 .collect(Collectors.groupingBy(ResultRows.Run::treatment, LinkedHashMap::new, Collectors.toList()));
         // --until-ci may give some values of k more seeds than others.
         int seeds = runs.values().stream().mapToInt(List::size).min().orElse(0);
-        List<AdviceRow> rows = new ArrayList<>();
-        runs.forEach((treatment, own) -> {
-            JsonNode row = facts.path("rows")
-                    .valueStream()
-                    .filter(each -> names(each, "", treatment))
-                    .findAny()
-                    .orElse(facts.path(""));
-            rows.add(new AdviceRow(
-                    treatment,
-                    own.subList(0, seeds),
-                    row.path("entry").asString(""),
-                    row.path("obstacle").asString("")));
-        });
-        Optional<AdviceRow> baseline = facts.has(DeployFacts.NEW)
-                ? firstChoice(rows)
-                : rows.stream().filter(AdviceRow::isToday).findFirst();
-        return baseline.map(today -> sorted(today, rows, facts));
-    }
-
-    /** Returns the row that others must beat for a new overlay: the recommended policy with the least k, or else the best one. */
-    private static Optional<AdviceRow> firstChoice(List<AdviceRow> rows) {
-        return rows.stream()
-                .filter(row -> row.obstacle().isEmpty()
-                        && !Treatment.isMesh(row.treatment().policy()))
-                .min(Comparator.<AdviceRow, Boolean>comparing(row -> !row.isRecommended())
-                        .thenComparingInt(row -> row.treatment().degree())
-                        .thenComparing(AdviceRow.BEST_FIRST));
-    }
-
-    static boolean isPartial(JsonNode manifest) {
-        return !manifest.path("status").asString("").equals("complete")
-                || !(manifest.path("shard").asString("") + manifest.path("only").asString("")).isEmpty();
-    }
-
-    private static AdviceRows sorted(AdviceRow today, List<AdviceRow> rows, JsonNode facts) {
-        Optional<AdviceRow> running = rows.stream()
-                .filter(row -> names(facts.path("running"), "row_", row.treatment()))
-                .findAny();
-        Map<Boolean, List<AdviceRow>> byMesh = rows.stream()
-                .filter(row -> !row.isToday()
-                        && !row.equals(today)
-                        && running.filter(row::equals).isEmpty())
-                .sorted(AdviceRow.BEST_FIRST)
-                .collect(Collectors.groupingBy(
-                        row -> Treatment.isMesh(row.treatment().policy())));
-        return new AdviceRows(
-                new Advice(
-                        today,
-                        running,
-                        facts.path("running").path("adapts").asBoolean(true),
-                        byMesh.getOrDefault(false, List.of())),
-                byMesh.getOrDefault(true, List.of()).stream().limit(1).toList(),
-                facts);
-    }
-
-    private static boolean names(JsonNode row, String prefix, Treatment treatment) {
-        return row.path(prefix + "policy").asString("").equals(treatment.policy())
-                && row.path(prefix + "k").asInt(0) == treatment.degree();
+        Map<Treatment, AdviceRow> rows = new LinkedHashMap<>();
+        runs.forEach((treatment, own) -> rows.put(
+                treatment,
+                new AdviceRow(
+                        treatment,
+                        own.subList(0, seeds),
+                        overlay.policy(treatment).path("entry").asString(""),
+                        overlay.policy(treatment).path("obstacle").asString(""))));
+        return rows;
     }
 }

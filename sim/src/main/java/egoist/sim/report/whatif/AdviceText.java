@@ -3,41 +3,28 @@ package egoist.sim.report.whatif;
 import static egoist.sim.report.whatif.AdviceRow.percent;
 
 import egoist.cli.Terminal;
-import egoist.config.ErrorWording;
 import egoist.io.Shell;
 import egoist.sim.report.NumberText;
 import egoist.sim.report.OutputTable;
 import egoist.sim.report.Paragraphs;
 import egoist.sim.report.compare.RankingTable;
-import egoist.sim.report.results.FolderModes;
 import egoist.sim.report.results.ResultFolder;
-import egoist.sim.result.ResultColumn;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Presents the recommendation of {@code egoist sim what-if}: whether a real overlay should keep its neighbour selection
- * policy, or deploy another one. It formats the table of simulated alternatives, the reasons, and the command that
+ * policy, or deploy another one. It formats the reasons, and the command that
  * deploys the recommended policy. The terminal, the JSON output and the HTML report all get the same recommendation
  * from this class.
  */
 public final class AdviceText {
-    /** The field of the manifest that says what the overlay runs, and which rows can be deployed. */
-    public static final String FACTS = "today";
-
     /** The field of JSON output with the verdict. */
     public static final String FIELD = "verdict";
-
-    /** The most lines of the short output, which leaves one for the path of the report. */
-    private static final int MAX_LINES = 14;
 
     private static final int WIDTH = 80;
 
@@ -50,22 +37,21 @@ public final class AdviceText {
     private final Optional<AdviceRow> change;
     private final AdviceReasons reasons;
 
-    /** Such as {@code mode game}; empty if the rows differ in their mode. */
-    private final String mode;
+    /** The list of single changes, if it gains enough to be worth making. */
+    private final Optional<AdviceRows.Planned> planned;
 
-    AdviceText(Advice advice, List<AdviceRow> meshes, JsonNode facts, String mode) {
-        this.mode = mode;
-        this.advice = advice;
-        this.meshes = meshes;
-        this.facts = facts;
+    AdviceText(AdviceRows rows) {
+        this.advice = rows.advice();
+        this.meshes = rows.meshes();
+        this.facts = rows.facts();
+        this.planned = rows.planned().filter(list -> Advice.isWorthwhile(list.row(), advice.today()));
         this.change = advice.change();
         this.reasons = new AdviceReasons(advice, meshes);
     }
 
     /** Returns nothing unless the folder has the finished study of a real overlay. */
     public static Optional<AdviceText> of(ResultFolder folder) {
-        return AdviceRows.of(folder)
-                .map(rows -> new AdviceText(rows.advice(), rows.meshes(), rows.facts(), FolderModes.described(folder)));
+        return AdviceRows.of(folder).map(AdviceText::new);
     }
 
     /** Returns what limits the verdict. */
@@ -96,13 +82,31 @@ public final class AdviceText {
 
     /** Returns the verdict, after the reasons against rows that look better. */
     List<String> sentences() {
-        return Stream.concat(
-                        reasons.sentences().stream(),
-                        Stream.of(
-                                advice.isNew()
-                                        ? create()
-                                        : change.map(this::deploy).orElseGet(this::keep)))
-                .toList();
+        List<String> sentences = new ArrayList<>(reasons.sentences());
+        if (advice.isNew()) {
+            sentences.add(create());
+        } else if (change.isPresent()) {
+            planned.ifPresent(list -> sentences.add("Without a new policy, " + changes(list) + " would give "
+                    + gain(list.row()) + missing(list.row()) + "."));
+            sentences.add(deploy(change.get()));
+        } else {
+            sentences.add(planned.map(list -> (isOfMoves(list) ? "Make " : "Add ") + changes(list) + ", to get "
+                            + gain(list.row()) + missing(list.row()) + ".")
+                    .orElseGet(this::keep));
+        }
+        return sentences;
+    }
+
+    private static boolean isOfMoves(AdviceRows.Planned list) {
+        return list.steps().stream().anyMatch(step -> !step.removed().isEmpty());
+    }
+
+    private static String changes(AdviceRows.Planned list) {
+        String first = list.steps().get(0).added().replaceAll("\\p{Cc}", " ");
+        String noun = isOfMoves(list) ? "change" : "link";
+        return list.steps().size() == 1
+                ? "the " + noun + " " + first
+                : "the " + list.steps().size() + " listed " + noun + "s (" + first + " first)";
     }
 
     private String create() {
@@ -185,46 +189,6 @@ public final class AdviceText {
                 + (command().isEmpty() ? "\n" : "\n\n    " + command() + "\n");
     }
 
-    /** Returns the rows that the verdict names, and as many of the best others as fit on a screen with it. */
-    public String table(int columns) {
-        Set<AdviceRow> shown = new LinkedHashSet<>(List.of(advice.today()));
-        Stream.of(
-                        advice.running().stream(),
-                        change.stream(),
-                        reasons.rows(),
-                        advice.alternatives().stream().limit(1))
-                .forEach(rows -> rows.forEach(shown::add));
-        // The heading, the names of the columns and an empty line take three.
-        long room = MAX_LINES - 3 - closing(columns).lines().count();
-        Stream.concat(meshes.stream(), advice.alternatives().stream())
-                .takeWhile(row -> shown.size() < room)
-                .forEach(shown::add);
-        AdviceRow today = advice.today();
-        OutputTable<AdviceRow> table = new OutputTable<>(shown.stream()
-                .sorted(Comparator.<AdviceRow, Boolean>comparing(meshes::contains)
-                        .thenComparing(AdviceRow.BEST_FIRST))
-                .toList());
-        table.addLeft("policy", this::label);
-        table.add(
-                "k",
-                row -> row.isToday() || meshes.contains(row)
-                        ? ""
-                        : "" + row.treatment().degree());
-        table.endKeys();
-        table.add("links", row -> NumberText.fixed(row.mean(ResultColumn.DIRECTED_LINKS), 0));
-        table.add(
-                "mean (ms)",
-                row -> NumberText.fixed(row.pathCost(), Math.max(1, 2 - (int) Math.log10(today.pathCost()))));
-        table.add("change %", row -> row.equals(today) ? "" : signed(-100 * row.gainOver(today)));
-        if (shown.stream().anyMatch(row -> row.missing() > 0)) {
-            table.add("no path %", row -> inPercent(row.missing()));
-        }
-        return "Path cost" + (mode.isEmpty() ? "" : ", in " + mode) + " (delay, "
-                + today.treatment().peers() + " members, "
-                + ErrorWording.count(today.runs().size(), "seed") + ", less is better)\n"
-                + table.plain(columns == Terminal.NONE ? WIDTH : columns);
-    }
-
     /** Formats a share for a column whose heading has the sign for per cent. */
     public static String inPercent(double share) {
         return percent(share).replace(" %", "");
@@ -235,18 +199,16 @@ public final class AdviceText {
         return (percent >= 0.05 ? "+" : "") + NumberText.fixed(percent, 1);
     }
 
-    private String label(AdviceRow row) {
-        return advice.isRunning(row)
-                ? facts.path("running").path("policy").asString("") + " (running)"
-                : row.treatment().policy();
-    }
-
-    /** Returns the verdict for programs. The results are those of the advised policy, or else of the baseline. */
+    /** Returns the verdict for programs. The results are those of the advised policy or links, or else of the baseline. */
     public Map<String, Object> json() {
-        AdviceRow row = change.orElse(advice.baseline());
+        AdviceRow row = change.or(() -> planned.map(AdviceRows.Planned::row)).orElse(advice.baseline());
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("action", advice.isNew() ? "create" : change.isPresent() ? "deploy" : "keep");
-        json.put("wait", change.isEmpty() && advice.isUnsettled());
+        json.put(
+                "action",
+                advice.isNew()
+                        ? "create"
+                        : change.isPresent() ? "deploy" : planned.isPresent() ? "change-links" : "keep");
+        json.put("wait", change.isEmpty() && planned.isEmpty() && advice.isUnsettled());
         json.put("command", command());
         json.put("policy", row.treatment().policy());
         json.put("k", row.treatment().degree());

@@ -1,5 +1,6 @@
 package egoist.sim.report.whatif;
 
+import egoist.sim.report.compare.OverlayRows;
 import egoist.sim.report.results.ResultFolder;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -18,7 +19,7 @@ public final class NoVerdict {
     /** Returns nothing if the study has a verdict, or is not about a real overlay. */
     public static Optional<String> of(ResultFolder folder) {
         JsonNode manifest = folder.manifest();
-        String reason = manifest.path(AdviceText.FACTS).isObject() && AdviceRows.isPartial(manifest)
+        String reason = manifest.path(OverlayRows.FACTS).isObject() && OverlayRows.isPartial(manifest)
                 ? "some simulations of the study are missing, and they could change it"
                 : manifest.path(FIELD).asString("");
         return reason.isEmpty() ? Optional.empty() : Optional.of("There is no verdict on the overlay: " + reason + ".");

@@ -15,7 +15,7 @@ function answerTools(label, settings) {
 function appendSetting(parent, setting, notes) {
   const { settings } = data.answer, { label, reach, chart } = setting;
   const figure = parent.appendChild(make('figure', { id: 'setting-' + settings.indexOf(setting), tabindex: '-1' },
-    make('figcaption', {}, ...(label ? [make('b', {}, label + ': ')] : []), typeset(setting.sentence)),
+    make('figcaption', {}, ...(label ? [make('b', {}, label + (setting.sentence ? ': ' : ''))] : []), typeset(setting.sentence)),
     rankingTable(setting), answerTools(label, [setting]), ...notes));
   // The caption above has the setting, so the titles of the charts leave it out.
   const charts = { reach: { ...reach, n: 0, k: 0, at: {} }, 'trade-off': { ...chart, kind: 'points', series: chart.points, categories: [] } };
@@ -78,8 +78,8 @@ function showAnswer(picture) {
   section.append(...verdict(), ...changeLists(), make('h2', { id: 'answer-title' }, typeset(heading)),
     ...(overview ? [make('p', { class: 'lead' }, typeset(overview))] : []), make('p', { class: 'quiet' }, caption), ...faultList(faults));
   if (settings.length > 1) {
-    const { element, show } = settingsSection(settings), bestFirst = [...settings].sort((a, b) => a.place - b.place);
-    const title = 'The leader of each setting' + (settings.some(setting => setting.best) ? ', best first' : '');
+    const { element, show } = settingsSection(settings), bestFirst = [...settings].sort((a, b) => b.best - a.best);
+    const title = 'The leader of each setting';
     const leaders = make('figure', {}, make('h3', {}, title), ...leadersTable(bestFirst, show), answerTools('', settings));
     section.append(make('div', { class: 'plots' }, leaders, ...(picture ? [picture] : [])), ...notes, element, key);
   } else {

@@ -55,8 +55,7 @@ function leadersTable(settings, open) {
       setting.label.replaceAll(' = ', '\u00a0=\u00a0'));
     return make('tbody', { class: style },
       make('tr', {}, make('th', { scope: 'row' }, name), make('td', { class: 'text' }, setting.leaders || 'none'),
-        ...main.map(i => setting.leaders ? valueCell(leader, i) : make('td', {}))),
-      ...(setting.remarks ? [make('tr', { class: 'remark' }, make('td', { colspan: main.length + 2 }, typeset(setting.remarks)))] : []));
+        ...main.map(i => setting.leaders ? valueCell(leader, i) : make('td', {}))));
   };
   const heads = [headCell('setting'), make('th', { scope: 'col', class: 'text' }, 'leader'), ...main.map(i => headCell(headings[i]))];
   const table = make('table', { class: 'ranking', id: 'leaders' }, make('thead', {}, make('tr', {}, ...heads)), ...settings.map(lines));

@@ -148,8 +148,7 @@ class OwnMeasuresTest {
                 0,
                 "measures: [mine.py]\ncompare: {by: length}\nassert: measure(length).k-random > measure(length).best-response");
 
-        assertHas(
-                output, "k-random leads, but not significantly: the value of length is", "mean (ms)", "more is better");
+        assertHas(output, "Value of length: ", "k-random leads, but not significantly.", "mean (ms)", "more is better");
         assertHas(
                 Files.readString(folder.resolve("out/measures-summary.csv")),
                 "k-random,2,12,delay,open,180,3,24,0,1,0");

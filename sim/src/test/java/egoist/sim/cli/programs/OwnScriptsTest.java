@@ -311,7 +311,7 @@ class OwnScriptsTest {
                         80, "run", own.folder.resolve("small.yaml").toString(), "--out=" + results())
                 .expect(2)
                 .out();
-        assertTrue(screen.contains("no attribute 'neerest'") && !screen.contains("+---"), screen);
+        assertTrue(screen.contains("no attribute 'neerest'") && !screen.contains("is better)"), screen);
     }
 
     @Test

@@ -307,6 +307,6 @@ class PolicyRecordsTest {
     }
 
     private static boolean isAbove(String table, String upper, String lower) {
-        return table.matches(".*\\| " + upper + " \\|.*\\| " + lower + " \\|.*");
+        return table.matches(".* " + upper + " .* " + lower + " .*");
     }
 }

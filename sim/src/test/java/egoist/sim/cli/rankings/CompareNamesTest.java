@@ -39,10 +39,10 @@ class CompareNamesTest {
         String row = compare(run, slow)
                 .out
                 .lines()
-                .filter(line -> line.contains("| best-response "))
+                .filter(line -> line.contains(" best-response "))
                 .findFirst()
                 .orElseThrow();
-        assertTrue(row.split("\\|", -1)[7].strip().matches("0\\.[1-9]\\d"), row);
+        assertTrue(row.split(" +", -1)[6].matches("0\\.[1-9]\\d"), row);
     }
 
     @Test
@@ -61,7 +61,7 @@ class CompareNamesTest {
         Path run = new SampleRun().sizes(16).degrees(2).seeds(6).write(folder.resolve("before"));
         Outcome rivals = compare(run, "--against", "best-response");
         assertEquals(3, rivals.code, "a rival is worse: as ever " + rivals.out);
-        for (String header : List.of(" best-response (ms) ", " other (ms) ", " difference (ms) ", " other is ")) {
+        for (String header : List.of(" best-response (ms) ", " other (ms) ", " difference (ms) ", " other is\n")) {
             assertTrue(rivals.out.contains(header), header + " in " + rivals.out);
         }
         assertEquals(0, compare(run, "--against", "best-response", "--fail-on", "better").code, "nobody beats it");
@@ -70,7 +70,7 @@ class CompareNamesTest {
         Path slow = new SampleRun().sizes(16).degrees(2).seeds(6).slow(120).write(folder.resolve("after"));
         Outcome folders = compare(run, slow);
         assertEquals(3, folders.code);
-        assertTrue(folders.out.contains(" before (ms) ") && folders.out.contains(" after is "), folders.out);
+        assertTrue(folders.out.contains(" before (ms) ") && folders.out.contains(" after is\n"), folders.out);
         assertEquals(0, compare(slow, run).code);
     }
 }

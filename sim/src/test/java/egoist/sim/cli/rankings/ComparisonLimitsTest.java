@@ -54,13 +54,10 @@ class ComparisonLimitsTest {
                   measure(messages-p90-ms).random-regular < 300
                   measure(messages-p90-ms).random-regular > 100
                 """).expect(3);
-        assertSays(
-                run.out(),
-                "There is no winner: even with tree, the time until 90 % have a message is over 200 ms",
-                "| flood | over 200 | cut off |");
+        assertSays(run.out(), "There is no winner, because even the best time is cut off.", " flood over 200 cut off ");
         assertSays(
                 run.err(), "✗ measure(messages-p90-ms).random-regular < 300", "cut off by the deadline", "✓ measure");
-        assertSays(Run.egoist("compare", results(), results()).expect(2).out(), "| over 200.00 | over 200.00 |");
+        assertSays(Run.egoist("compare", results(), results()).expect(2).out(), " over 200.00 over 200.00 ");
     }
 
     @Test
@@ -68,7 +65,7 @@ class ComparisonLimitsTest {
         String out = egoist("run", GAME.replace("random-regular", "k-random, direct, full-mesh"))
                 .expect(0)
                 .out();
-        assertTrue(out.matches("(?s).*direct [^\\n]*\\| reference.*full-mesh [^\\n]*\\| bound.*"), out);
+        assertTrue(out.matches("(?s).*direct [^\\n]* reference.*full-mesh [^\\n]* bound.*"), out);
         assertFalse(Run.egoist("compare", results(), "--figure=directed-links", "--ranking")
                 .out()
                 .contains("bound"));
@@ -80,7 +77,7 @@ class ComparisonLimitsTest {
                 {peers: 20, k: 8, seeds: 6, game: {epochs: 6}, policies: [best-response, full-mesh],
                  misbehaviour: {share: 0.1, cost-factor: 0.01}}
                 """).expect(0).out();
-        assertTrue(out.matches("(?s).*full-mesh [^\\n]*\\| reference.*"), out);
+        assertTrue(out.matches("(?s).*full-mesh [^\\n]* reference.*"), out);
     }
 
     /** The last peer accepts no links, so it is reached only where its own links are used both ways. */
@@ -91,9 +88,9 @@ class ComparisonLimitsTest {
                  network: {latency: euclidean}, game: {epochs: 3}, compare: {by: path-cost},
                  assert: path-cost.best-response < 0.9 * path-cost.random-regular}
                 """).expect(3);
-        assertSays(run.out(), " delivers less ", "but only 97.50 % is delivered");
+        assertSays(run.out(), " delivers less 97.50 ");
         assertSays(run.err(), "covers only the 97.50 % that were delivered");
-        assertSays(Run.egoist("compare", results(), "--figure=cost").out(), "the lowest cost with penalty, ");
+        assertSays(Run.egoist("compare", results(), "--figure=cost").out(), "Path delay with penalty: ");
     }
 
     @Test
@@ -123,7 +120,7 @@ class ComparisonLimitsTest {
                 run.out(),
                 " delivers less ",
                 "links = 4 is the only one",
-                "time until 10 % of a group have a message (group home)");
+                "Time until 10 % of a group have a message (group home)");
         assertSays(run.err(), "% that were delivered");
         assertSays(Files.readString(folder.resolve("out/measures.csv")), "reception-missed-share,group-home");
         assertSays(
@@ -151,7 +148,7 @@ class ComparisonLimitsTest {
                 compare: {by: propagation-p90-ms, among: x}
                 """.formatted(key, values);
         assertSays(egoist("validate", scenario).expect(0).out(), "warning: x = " + values + " cannot differ", reason);
-        assertSays(egoist("run", scenario).expect(0).out(), "| cannot differ |", reason);
+        assertSays(egoist("run", scenario).expect(0).out(), " cannot differ ", reason);
         assertSays(Files.readString(folder.resolve("out/report.html")), reason);
     }
 
@@ -163,7 +160,7 @@ class ComparisonLimitsTest {
                 sweep: {rule: {key: applications.forwarding, values: [flood, turbine]}}
                 compare: {by: propagation-extra-connections, among: rule}
                 """, "--details").expect(0).out();
-        assertSays(out, "| flood | 0 | - | incomplete |", "turbine knows all members", "knows at once who has left");
+        assertSays(out, " flood 0 - incomplete ", "turbine knows all members", "knows at once who has left");
     }
 
     @Test
@@ -180,7 +177,7 @@ class ComparisonLimitsTest {
                 """).expect(4);
         String out =
                 Run.egoist("compare", results(), "--against=flood").expect(3).out();
-        assertSays(out, "| slip.py | 0 | - | incomplete |", "some simulations of the run failed", warning);
+        assertSays(out, " slip.py 0 - incomplete ", "some simulations of the run failed", warning);
         assertSays(out, "sets 'mesh_degree' inside a function");
         assertFalse(out.contains("'wait'") || out.contains("MAX_WAIT"), out);
         assertSays(Run.egoist("check", "--rule", rule.toString()).out(), "warning: " + warning);
@@ -200,6 +197,8 @@ class ComparisonLimitsTest {
                 "reach.delay",
                 "time-bytes.delay",
                 "path-costs.tex");
-        assertSays(Files.readString(folder.resolve("out/plots/summary.tex")), "rule & mean (ms) & verdict");
+        assertSays(
+                Files.readString(folder.resolve("out/plots/summary.tex")),
+                "rule & mean (ms) & change \\% & p & verdict");
     }
 }

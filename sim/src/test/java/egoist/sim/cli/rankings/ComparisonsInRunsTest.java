@@ -120,30 +120,30 @@ class ComparisonsInRunsTest {
         String question = "compare: {by: propagation-p67-ms, among: size, against: 500}";
         Run plain = egoist("run", "", out).expect(0);
         assertTrue(
-                plain.out().contains("propagation-copies")
+                !plain.out().contains("propagation-copies")
                         && plain.out().replaceAll("\\s+", " ").contains("add 'compare: {by: propagation-p90-ms}'"),
                 plain.err());
 
         Run asked = egoist("run", question, out).expect(0);
         assertTrue(asked.err().contains("8 of 8 simulations are already finished"), asked.err());
-        assertTrue(asked.out().contains("\nWith k = 2, ") && asked.out().lines().count() < 30, asked.out());
+        assertTrue(asked.out().contains("\nsize \\ k ") && asked.out().lines().count() < 30, asked.out());
         String report = Files.readString(folder.resolve("out/report.html"));
         assertTrue(report.contains("Time until 67 % have a message, by size"));
-        assertTrue(report.matches("(?s).*\"sentence\":\"[^\"]*size = 1 (has|leads).*"));
+        assertTrue(report.matches("(?s).*\"sentence\":\"[^\"]*size = 1 (is best|leads).*"));
         assertFalse(report.contains("Cost by group against size"), "the size does not change the links");
         assertFalse(report.contains("Ratio to best response"), "the only policy's ratio to itself");
 
         String details = egoist("run", question, out, "--details").out();
         assertTrue(
-                details.contains("| copies |")
-                        && details.contains("| links |")
+                details.contains("  copies  ")
+                        && details.contains("  links  ")
                         && details.contains("propagation-p90-ms"),
                 details);
-        assertTrue(details.startsWith("Time until 67 %") && details.contains("| propagation-p90-ms"), details);
+        assertTrue(details.startsWith("Time until 67 %") && details.contains("\npropagation-p90-ms"), details);
         String groups = Run.egoist("compare", folder.resolve("out").toString(), "--among=group", "--figure=path-cost")
                 .expect(0)
                 .out();
-        assertTrue(groups.contains("| home") && groups.contains("| others"), groups);
+        assertTrue(groups.matches("(?s).*\\shome .*") && groups.matches("(?s).*\\sothers .*"), groups);
         assertTrue(
                 egoist("run", question, out, "--only=size=1").expect(0).out().contains("'compare.against' is ignored"));
     }

@@ -81,7 +81,7 @@ class FairComparisonsTest {
             assertEquals(50 * row.degree(), row.value(ResultColumn.DIRECTED_LINKS), 4, row.toString());
             assertTrue(row.degree() == 2 || row.ratio().mean() < 2, row.toString());
         }
-        result.assertSays("| links |");
+        result.assertSays("rewired/epoch");
         result.assertSays("links carry traffic both ways only with");
         result.assertSays("close-random: its own link costs to all peers");
     }
@@ -202,10 +202,10 @@ class FairComparisonsTest {
                 result.text
                         .lines()
                         .filter(line ->
-                                line.matches("[|+].*") ? line.indexOf("| change %") >= 100 : line.length() > 100)
+                                line.matches(".*\\S  +\\S.*") ? line.indexOf("verdict") >= 100 : line.length() > 100)
                         .toList());
-        result.assertSays("| best-response * |");
-        result.assertSays("* best: significantly better than every other policy");
+
+        result.assertSays("best: significantly better than every other policy");
         assertEquals(
                 0, result.row("k-random").value(ResultColumn.REWIRED), "the ring of the first epoch is no rewiring");
     }
@@ -231,7 +231,7 @@ class FairComparisonsTest {
 
         result.assertSays("The cost includes a penalty of");
 
-        result.assertSays("best-response has the shortest paths");
+        result.assertSays("best-response is best.");
         String out = result.files.directory().toString();
         assertTrue(Run.egoist("compare", out, "--against", "close-random", "--by", "cost")
                 .err()

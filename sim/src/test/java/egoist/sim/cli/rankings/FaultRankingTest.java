@@ -109,7 +109,7 @@ class FaultRankingTest {
         assertEquals(
                 1, out.lines().filter(line -> line.matches("\\W*policy .*")).count(), out);
         assertTrue(out.lines().filter(line -> line.startsWith("note:")).count() <= 2, out);
-        assertTrue(out.contains("worst no") && out.contains("recovery") && out.contains("--details prints"), out);
+        assertTrue(out.contains("peak no") && out.contains("recovery") && out.contains("--details prints"), out);
         assertTrue(out.lines().allMatch(line -> line.length() <= 80), out);
     }
 

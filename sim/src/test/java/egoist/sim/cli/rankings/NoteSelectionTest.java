@@ -80,13 +80,16 @@ class NoteSelectionTest {
         assertTrue(plain.brief().size() > 2 && !plain.further().isEmpty(), out);
         assertEquals(relabelled(plain.brief(), labels), relabelled(notes().brief(), labels));
         assertEquals(relabelled(plain.further(), labels), relabelled(notes().further(), labels));
-        relabelled(plain.brief(), labels).forEach(note -> assertTrue(flat(out).contains("note: " + note + " "), out));
+        // A terminal may leave a remedy to --details.
+        relabelled(plain.brief(), labels)
+                .forEach(note -> assertTrue(flat(out).contains("note: " + note.split(";", 2)[0]), out));
         assertEquals(
                 1,
                 run(GAME.formatted(labels.toArray()), "--details")
                         .out()
                         .lines()
-                        .filter(line -> line.matches("[|+].*[|+]"))
+                        .skip(2)
+                        .takeWhile(line -> !line.isEmpty())
                         .map(TextWidth::of)
                         .distinct()
                         .count(),

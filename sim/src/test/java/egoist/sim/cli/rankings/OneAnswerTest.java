@@ -208,8 +208,8 @@ class OneAnswerTest {
         for (JsonNode leader : leaders) {
             assertTrue(
                     piped.lines()
-                            .anyMatch(row -> row.matches("(\\| )?" + policy(leader) + "( \\*)? +[|0-9o].*")
-                                    && shows(row, leader)),
+                            .anyMatch(row ->
+                                    row.matches("[ 0-9]*" + policy(leader) + " +[0-9o].*") && shows(row, leader)),
                     leader + " in " + piped);
         }
     }

@@ -40,13 +40,6 @@ class OneRankingTest {
             "mode: protocol, peers: 10, join-over: 10s, warmup: 1m, duration: 4m, sample: 10s, ";
     private static final String CHURN = "churn: {model: exponential, session: 3m, absence: 30s}";
     private static final String RIVALS = "policies: [best-response, {policy: k-closest, ring: false}], ";
-    private static final List<String> DOUBTS = List.of(
-            " is delivered",
-            "lacks more paths",
-            "pairs have no path.",
-            "Missing paths decide",
-            "last quarter",
-            "may still change");
 
     @TempDir
     private Path folder;
@@ -92,24 +85,14 @@ class OneRankingTest {
             JsonNode report = report();
             assertDifferencesAgree(answer, scenario);
             assertFirstChartAgrees(answer, report.at("/figures/0"), scenario);
-            // Only the report has a sentence on each setting, however many there are.
-            String sentences = report.findValuesAsString("sentence").toString();
-            DOUBTS.stream().filter(sentences::contains).forEach(seen::add);
+            answer.path("note_data").findValuesAsString("kind").forEach(seen::add);
             for (String form : List.of(
                     flat(Run.egoist(run(scenario))),
                     flat(Run.inTerminal(80, run(scenario))),
                     flat(Run.egoist("compare", results())),
                     flat(Run.inTerminal(200, "compare", results())),
                     report.at("/answer/settings").toString() + report.at("/notes/open"))) {
-                String where = scenario + ": " + form;
-                for (String doubt : DOUBTS) {
-                    assertEquals(sentences.contains(doubt), form.contains(doubt), doubt + " in " + where);
-                    assertEquals(
-                            sentences.contains(doubt),
-                            answer.path("summary").toString().contains(doubt),
-                            where);
-                }
-                assertPresents(answer, form, where);
+                assertPresents(answer, form, scenario + ": " + form);
             }
         }
         assertTrue(seen.size() >= 2, seen::toString);
@@ -185,7 +168,8 @@ class OneRankingTest {
 
     private static void assertPresents(JsonNode answer, String form, String where) {
         for (JsonNode note : answer.path("note_data")) {
-            String statement = note.path("note").asString().split("[;.] ", 2)[0];
+            // A terminal shortens a long note.
+            String statement = note.path("note").asString().split("[;.] ", 2)[0].replaceFirst("(?<=^.{90}).*", "");
             assertEquals(note.path("matters").asBoolean(), form.contains(statement), statement + " in " + where);
         }
         for (JsonNode value : answer.path("values")) {
@@ -200,8 +184,11 @@ class OneRankingTest {
                     .valueStream()
                     .anyMatch(value -> value.path("policy").asString().equals(policy)
                             && value.path("verdict").asString().equals("best"));
-            // The star follows the name in a table, and a mean in a grid.
-            assertEquals(wins, form.matches(".*" + policy + "( |[-+ .0-9?!]*[0-9])\\*.*"), policy + " in " + where);
+            // A table has a verdict, and a grid has a star.
+            assertEquals(
+                    wins,
+                    form.matches(".*" + policy + "(\"?,?[-+ .0-9?!<\",]*[ \"]best[ \"]|[-+ .0-9?!<]*[0-9]\\*).*"),
+                    policy + " in " + where);
         }
     }
 
@@ -299,7 +286,7 @@ class OneRankingTest {
         assertTrue(mean > 0.1 && mean < 1, "the mean is " + mean);
         for (String format : List.of("--format=table", "--format=markdown")) {
             String out = flat(Run.egoist(run(study, format)));
-            assertTrue(out.contains("| " + NumberText.fixed(mean, 3) + " "), out);
+            assertTrue(out.contains(" " + NumberText.fixed(mean, 3) + " "), out);
         }
     }
 
@@ -308,8 +295,8 @@ class OneRankingTest {
         String study = PROTOCOL + CHURN + ", k: 2, seeds: 2, policies: [k-regular, best-response]";
         String out = flat(Run.egoist(run(study, "--details")));
         assertTrue(
-                out.contains("| policy | mean (ms) | verdict | delivered % | kbit/s | change % | p"
-                        + " | max links | ratio to BR | links | rewired/epoch | links/epoch |"),
+                out.contains(
+                        "policy mean (ms) change % p verdict kbit/s paths % max links ratio to BR links rewired/epoch links/epoch"),
                 out);
         assertEquals(
                 Run.inTerminal(80, run(study)).out(), Run.egoist(run(study)).out());
@@ -326,19 +313,18 @@ class OneRankingTest {
         String grid = flat(Run.inTerminal(80, run(scenario)));
         assertTrue(grid.matches(".* max links k-regular .* 2-3 full-mesh .*\\^ 15 .*"), grid);
         String details = flat(Run.egoist(run(scenario, "--details")));
-        assertTrue(details.matches(".*\\| max links \\|.*\\| bound \\| 15 \\|.*"), details);
+        assertTrue(details.matches(".* max links .* bound 15 .*"), details);
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "seeds: 2, k: 2..6, policies: [k-random]|k-random: the cost ranges from \\S+ ms \\(k = 6\\) to \\S+ ms \\(k = 2\\)",
-                "seeds: 2, k: 2..6, policies: [full-mesh, k-random]|k-random: the cost ranges from",
-                "seeds: 2, k: [2, 3], policies: [k-random]|k-random: the cost ranges from",
-                "seeds: 9, k: 2, policies: [direct, one-relay]|one-relay has the lowest cost",
-                "seeds: 2, k: 2, policies: [direct, one-relay, k-random]|k-random is the only one that can be ranked",
-                "seeds: 1, k: 2..6, policies: [k-random, best-response]|One seed allows no test. Of 5 settings, best-response leads in 5"
+                "seeds: 2, k: 2..6, policies: [k-random]|better. policy . k 2 3 4 5 6 ",
+                "seeds: 2, k: 2..6, policies: [full-mesh, k-random]|links to all peers, not ranked",
+                "seeds: 9, k: 2, policies: [direct, one-relay]|one-relay [-+. 0-9]* best ",
+                "seeds: 2, k: 2, policies: [direct, one-relay, k-random]|direct [-+. 0-9]* reference ",
+                "seeds: 1, k: 2..6, policies: [k-random, best-response]|One seed allows no test"
             })
     void smallStudiesGetAnAnswer(String keys, String expected) throws IOException {
         String out = flat(Run.inTerminal(80, run(GAME + keys)));
@@ -359,7 +345,7 @@ class OneRankingTest {
         Run.egoist(run(study)).expect(0);
         assertFalse(latex().contains("judge only") || latex().contains("penalty"));
         String details = flat(Run.egoist(run(study + ", penalty: 900, compare: {by: efficiency}", "--details")));
-        assertTrue(details.contains("| cost with penalty | no path % |"), details);
+        assertTrue(details.contains(" cost with penalty no path % "), details);
         assertTrue(latex().contains("judge only the mean cost with penalty"));
     }
 

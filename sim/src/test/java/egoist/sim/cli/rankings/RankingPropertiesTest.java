@@ -13,7 +13,7 @@ import egoist.sim.report.compare.ComparisonResult;
 import egoist.sim.report.compare.Difference;
 import egoist.sim.report.compare.FolderComparisons;
 import egoist.sim.report.compare.RankingNotes;
-import egoist.sim.report.compare.RankingSummary;
+import egoist.sim.report.compare.RankingText;
 import egoist.sim.report.compare.Verdict;
 import egoist.sim.report.html.HtmlReport;
 import egoist.sim.report.plot.LatexTable;
@@ -116,11 +116,8 @@ class RankingPropertiesTest {
                 // Two seeds may be too few to make even a large shortfall significant.
                 assertTrue(harmless == own.competes() || (seeds == 2 && own.verdict() == Verdict.UNCLEAR), where);
                 assertTrue(!harmless || seeds < 4 || own.verdict() == Verdict.BEST, "seed " + seed);
-                String sentence = new RankingSummary(result(folder)).sentences().get(0);
-                assertEquals(
-                        own.excused(),
-                        sentence.matches(".*v0 loses more messages than v1: 0\\.\\d+ % against 0 %.*"),
-                        sentence);
+                List<String> notes = new RankingNotes(result(folder)).all();
+                assertEquals(own.excused(), notes.toString().contains("the ranking includes v0"), notes::toString);
                 excused += own.excused() ? 1 : 0;
             }
         }
@@ -136,8 +133,7 @@ class RankingPropertiesTest {
             ComparisonResult reversed = result(results.reversed(folder));
             given.entries().forEach(entry -> assertEquals(entry, entry(reversed, entry.name())));
             assertEquals(new RankingNotes(given).all(), new RankingNotes(reversed).all(), "seed " + seed);
-            assertEquals(
-                    new RankingSummary(given).sentences(), new RankingSummary(reversed).sentences(), "seed " + seed);
+            assertEquals(new RankingText(given).conclusion(), new RankingText(reversed).conclusion(), "seed " + seed);
         }
     }
 
@@ -243,10 +239,7 @@ class RankingPropertiesTest {
                         "compare", results.asFolder(folder.resolve("long"), 0).toString(), shorter, "--ranking")
                 .expect(3)
                 .out();
-        assertTrue(
-                out.contains("long has the shortest time until 90 % have a message, 110 ms")
-                        && out.contains("compared: 2 of 3"),
-                out);
+        assertTrue(out.matches("(?s).*\nlong +110 \\+-\\S+ .* best\\b.*") && out.contains("compared: 2 of 3"), out);
     }
 
     @Test
@@ -293,18 +286,17 @@ class RankingPropertiesTest {
                         ? "-"
                         : (value.path("cut_off").asBoolean() ? "over " : "")
                                 + NumberText.fixed(value.path("mean").asDouble(), 0);
-                String shown = name + (verdict.equals("best") ? " *" : "");
                 List<String> cells = lacksSeeds ? List.of(value.path("seeds").asString(), mean) : List.of(mean);
                 Pattern row = Pattern.compile(
-                        "\\| " + Pattern.quote(shown + " | " + String.join(" | ", cells)) + "[^|]* \\| " + verdict);
+                        "\\| " + Pattern.quote(name + " | " + String.join(" | ", cells)) + ".* \\| " + verdict);
                 assertTrue(
-                        Pattern.compile(Pattern.quote(" " + shown + " " + String.join(" ", cells)) + "( \\+-\\S+)? "
-                                                + verdict)
-                                        .matcher(terminal.replace(" |", ""))
+                        Pattern.compile(Pattern.quote(" " + name + " " + String.join(" ", cells))
+                                                + "( over| [-+<0-9.]+)* " + verdict)
+                                        .matcher(terminal)
                                         .find()
                                 && row.matcher(markdown).find(),
                         where);
-                assertTrue(report.contains("[\"" + shown + "\",\"" + String.join("\",\"", cells)), where);
+                assertTrue(report.contains("[\"" + name + "\",\"" + String.join("\",\"", cells)), where);
                 assertTrue(
                         latex.contains((verdict.equals("best") ? "\\textbf{" + name + "}" : "\n" + name) + " & "
                                 + String.join(" & ", cells)),

@@ -66,7 +66,7 @@ class RankingsTest {
     }
 
     /**
-     * The expected values are from {@code scipy.stats.ttest_rel}. The factors are Holm's: for the leader tree among its
+     * The expected values are from {@code scipy.stats.ttest_rel} on the logarithms. The factors are Holm's: for the leader tree among its
      * three tests, and for the others among those and two more against gossip.
      */
     @Test
@@ -79,21 +79,24 @@ class RankingsTest {
                 .path("rows");
 
         assertEquals(List.of("better", "unclear", "delivers less"), rows.findValuesAsString("verdict"));
-        assertEquals(3 * 9.416975321248545e-05, rows.path(0).path("p").asDouble(), 1e-11);
-        assertEquals(0.0966001004824547, rows.path(1).path("p").asDouble(), 1e-9);
-        assertEquals(5 * 2.341240607006024e-05, rows.path(2).path("p").asDouble(), 1e-11);
+        assertEquals(2 * 0.0006316780384111437, rows.path(0).path("p").asDouble(), 1e-11);
+        assertEquals(0.09545705915400426, rows.path(1).path("p").asDouble(), 1e-9);
+        assertEquals(5 * 0.0003573377190287964, rows.path(2).path("p").asDouble(), 1e-11);
         assertEquals(24.062044, rows.path(0).path("difference_ci95").asDouble(), 1e-5);
     }
 
     @Test
-    void theAnswerComesLastWithDeliveryAndBytes() {
-        String out = ranking("messages-p90-ms");
+    void aClearAnswerIsACaptionAndATable() {
+        assertEquals(
+                """
+            Time until 90 % have a message: 4 seeds, mode protocol (less is better)
 
-        assertTrue(
-                out.endsWith(
-                        "tree has the shortest time until 90 % have a message, 349 ms. That of gossip is 61.8 % longer (p < 0.001). "),
-                out);
-        assertTrue(out.contains(" tree * 349 +-56 best 100.00 10.5 "), out);
+            messages.forwarding  mean (ms)  change %      p  verdict  delivered %  kB/s
+            tree                  349 +-56                   best          100.00  10.5
+            gossip                565 +-32  +62 +-17  0.001  worse         100.00  10.5
+            flood                 584 +-22  +67 +-23  0.001  worse         100.00  10.5
+            """,
+                compare("--among", RULE, "--measure=messages-p90-ms").expect(0).out());
     }
 
     /** The first shortfall is small, and the second is large. */
@@ -107,9 +110,9 @@ class RankingsTest {
         add("lossy", times, delivered);
         String out = ranking("messages-p90-ms");
 
-        assertTrue(out.contains("tree has the shortest time"), out);
+        assertTrue(out.matches(".* tree( 4)? 349 \\+-56 best .*"), out);
         String seeds = verdict.equals("incomplete") ? " 3" : "";
-        assertTrue(out.matches(".* lossy" + seeds + " [-+ 0-9]* " + verdict + " .*"), out);
+        assertTrue(out.matches(".* lossy" + seeds + " [-+.< 0-9]*" + verdict + " .*"), out);
         compare("--against=tree", "--measure=messages-p90-ms", "--fail-on=better")
                 .expect(0);
     }
@@ -119,18 +122,10 @@ class RankingsTest {
         add("lossy", "200 260 190 205", "1 1 0.5 1");
         String out = ranking("messages-p90-ms");
 
-        assertTrue(out.contains("no clear winner. tree leads by delivering more, but not significantly"), out);
-        assertTrue(out.contains("With lossy it is 214 ms, but only 87.50 % is delivered."), out);
+        assertTrue(out.contains("tree leads, but not significantly."), out);
+        assertTrue(out.matches(".* lossy 214 .* unclear 87.50 .* takes the lead from lossy.*"), out);
         compare("--against=tree", "--measure=messages-p90-ms", "--fail-on=better")
                 .expect(0);
-    }
-
-    @Test
-    void aHeadlineQuotesNoLeadOverAThird() throws IOException {
-        add("lossy", "335 410 320 360", "0.9 0.9 0.9 0.9");
-        String out = ranking("messages-p90-ms");
-
-        assertTrue(out.contains(", 349 ms. With lossy it is 356 ms, but only 90.00 % is delivered."), out);
     }
 
     /** The lead is 135.5 ms, and 0.5 % of the results are missing. */
@@ -145,8 +140,8 @@ class RankingsTest {
                         .replace('\'', '"'));
         String out = ranking("messages-p90-ms");
 
-        assertTrue(out.matches(".* lossy [-+* 0-9]* " + verdict + " .*"), out);
-        assertTrue(out.contains("99.50 % is delivered"), out);
+        assertTrue(out.matches(".* lossy [-+.< 0-9]* " + verdict + " .*"), out);
+        assertTrue(out.contains(verdict + " 99.50 "), out);
     }
 
     @Test
@@ -155,7 +150,7 @@ class RankingsTest {
         String out = ranking("messages-delivered-share");
 
         assertTrue(out.contains("gossip, tree and flood are tied"), out);
-        assertTrue(out.replace(" |", "").matches(".* lossy [-+. 0-9]* worse .*"), out);
+        assertTrue(out.matches(".* lossy [-+.< 0-9]* worse .*"), out);
     }
 
     @Test
@@ -181,7 +176,7 @@ class RankingsTest {
                 .expect(0)
                 .out();
 
-        assertTrue(out.startsWith("&lt;b>|\\[x] has") && out.contains("| &lt;b>\\|[x] * |"), out);
+        assertTrue(out.contains("\n&lt;b>|\\[x] is best.") && out.contains("| &lt;b>\\|[x] |"), out);
     }
 
     @ParameterizedTest

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.sim.Programs;
 import egoist.sim.cli.PolicyRuns;
 import egoist.sim.cli.Run;
-import egoist.sim.report.compare.Caveat;
 import egoist.sim.report.compare.ComparisonResult;
 import egoist.sim.report.compare.FolderComparisons;
 import egoist.sim.report.results.ResultFolder;
@@ -134,7 +133,7 @@ class RecordedOutcomesTest {
         assertEquals("steady", byMean.get(0).name());
         assertFalse(byMean.get(0).candidate().paths().trend().isUnsettled());
         assertEquals(1200, byMean.get(1).candidate().paths().trend().change(), 120);
-        assertTrue(byMean.get(1).caveats().contains(Caveat.UNSETTLED));
+        assertTrue(byMean.get(1).candidate().paths().trend().isUnsettled());
         assertEquals("rising", bestAtEnd.name());
         assertFalse(bestAtEnd.candidate().paths().trend().isUnsettled());
     }

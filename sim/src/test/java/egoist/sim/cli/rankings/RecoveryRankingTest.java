@@ -76,27 +76,28 @@ class RecoveryRankingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"4, cut off, There is no winner", "204, worse, sound has the shortest time to recover"})
+    @CsvSource({"4, cut off, There is no winner", "204, worse, +-4.1 best"})
     void anUnrecoveredSeedCountsInTheMeanAndCanOnlyLose(int seconds, String verdict, String answer) throws IOException {
         writeResults(seconds, 1, 0);
-        assertSays(
-                Run.egoist("compare", results(), "--by=recovery-s").expect(0).out(),
-                " split over " + (seconds + 6) + ".0 " + verdict,
-                "the run ended before the recovery",
-                answer);
+        String out =
+                Run.egoist("compare", results(), "--by=recovery-s").expect(0).out();
+        assertTrue(out.matches("(?s).*\nsplit +over " + (seconds + 6) + ".0 [^\n]*" + verdict + ".*"), out);
+        assertSays(out, "the run ended before the recovery", answer);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-              4 | 0.7   | delivers less | 0 | but only 30.00 % is delivered before the fault.
-              4 | 0.02  | delivers less | 0 | but only 98.00 % is delivered before the fault.
-              4 | 0.005 | best          | 3 | split has the shortest time to recover
-            204 | 0.7   | worse         | 0 | sound has the shortest time to recover
+              4 | 0.7   | delivers less | 0 | paths were missing even before the fault with split
+              4 | 0.02  | delivers less | 0 | paths were missing even before the fault with split
+              4 | 0.005 | best          | 3 | +-8.2 best
+            204 | 0.7   | worse         | 0 | +-4.1 best
             """)
     void aQuickReturnToASplitOverlayDoesNotWin(int seconds, double before, String verdict, int exitCode, String answer)
             throws IOException {
         writeResults(seconds, 0, before);
-        assertSays(Run.egoist("compare", results(), "--by=recovery-s").out(), "+-8.2 " + verdict, answer);
+        String out = Run.egoist("compare", results(), "--by=recovery-s").out();
+        assertTrue(out.matches("(?s).*\nsplit [^\n]*" + verdict + ".*"), out);
+        assertSays(out, answer);
         Run.egoist("compare", results(), "--by=recovery-s", "--against=sound", "--fail-on=better")
                 .expect(exitCode);
     }
@@ -114,7 +115,8 @@ class RecoveryRankingTest {
         writeResults(204, 0, 0);
         String out =
                 Run.egoist("compare", results(), "--by=recovery-s").expect(0).out();
-        assertSays(out, "at worst 25.00 % of all paths are missing.");
+        assertSays(
+                out, " best 25.00", "peak: mean of the seeds' worst; recovery: from the last start or end of a fault");
         assertFalse(out.contains("recovery (s)") || out.contains("delivered"), out);
         assertSays(
                 Run.egoist("compare", results(), "--by=recovery-s", "--ranking", "--format=csv")
@@ -131,11 +133,10 @@ class RecoveryRankingTest {
                 Run.egoist("compare", results(), "--format=markdown"))) {
             assertSays(
                     form.expect(0).out().replace('|', ' '),
-                    " 25.00 53.0 0 ",
-                    " 50.00 over 10.0 25 ",
-                    "stayed split with split in 1 of 4 seeds.",
-                    "With split, paths were missing even before",
-                    "at worst 50.00 % of all paths are missing, and recovery takes over 10.0 s");
+                    " 25.00 53.0 ",
+                    " 50.00 over 10.0 ",
+                    "stayed split in some seeds with split",
+                    "missing even before the fault with split");
         }
         JsonNode leader = JsonMapper.shared()
                 .readTree(Run.egoist("compare", results(), "--format=json").out())
@@ -146,7 +147,7 @@ class RecoveryRankingTest {
                         .map(field -> leader.path(field).asDouble())
                         .toList());
         assertSays(
-                Run.egoist("compare", results(), "--by=worst-unreachable-share").out(), "sound has the lowest");
+                Run.egoist("compare", results(), "--by=worst-unreachable-share").out(), "sound 0.2500 +-0.0000 best");
     }
 
     @Test
@@ -156,14 +157,14 @@ class RecoveryRankingTest {
         String quick = "assert: recovery-s.full-mesh < 1000";
         Run run = Run.egoist(run(study + quick, "--details")).expect(3);
         assertSays(run.err(), "cut off by the end of the run");
-        assertSays(run.out(), " 55.56 over 110.0 100 ", "full-mesh over 110.0 ", "in 2 of 2 seeds");
+        assertSays(run.out(), " 55.56 over 110.0 100 ", "recovery-s over 110.0 ", "stayed split");
         assertSays(chart("recovery-s-policy").words().yLabel(), "lower bound");
         assertEquals(110, chart("recovery-s-policy").series().get(0).y()[0]);
         assertSays(
                 Run.inTerminal(200, run(study + "sweep: {faults.until: [205s, 1h]}"))
                         .expect(0)
                         .out(),
-                " to over 110.0",
+                " over 110.0",
                 "stayed split");
         String healed = Run.egoist(run(study + quick, "--set=faults.until=205s", "--set=compare.by=recovery-s"))
                 .expect(0)

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -42,11 +43,10 @@ class ShortRankingTest {
     }
 
     private static List<String> belowTable(String out) {
-        // The last line of a table has a border or a gap between columns. A grid has a legend below it.
+        // A row of a table has a gap between columns. A grid has a legend below it.
         List<String> lines = out.lines().toList();
         int last = IntStream.range(0, lines.size())
-                .filter(i -> lines.get(i)
-                        .matches(".*-\\+|.*\\S  +\\S.*|.*(may be best|confidence interval|adds intervals).*"))
+                .filter(i -> lines.get(i).matches(".*\\S  +\\S.*|.*(may be best|interval).*"))
                 .max()
                 .orElseThrow();
         return lines.subList(last + 1, lines.size()).stream()
@@ -60,24 +60,12 @@ class ShortRankingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"k: 4\n", "k: [2, 3, 4]\n", "k: 2..6\n", "k: 2..6\ncompare: {by: path-cost}\n"})
-    void onlyAFewWholeSentencesFollowTheTable(String settings) throws IOException {
+    void onlyAFewShortNotesFollowTheTable(String settings) throws IOException {
         String scenario = GAME + settings
                 + "policies: [best-response, k-closest, {policy: k-closest, ring: false, as: apart}, perigee-subset, scramble]";
         List<String> lines = belowTable(run(scenario).expect(0).out());
-        assertTrue(
-                lines.stream().filter(line -> !line.startsWith(" ")).count() <= 10
-                        && lines.stream()
-                                .allMatch(line -> line.length() <= 100 && !line.matches(".*(\\.\\.\\.|Warning.*)")),
-                lines::toString);
-        assertTrue(
-                lines.get(0).startsWith("note: ")
-                        && !lines.get(lines.size() - 1).startsWith("note: "),
-                lines::toString);
-        assertTrue(
-                flat(String.join(" ", lines))
-                        .matches(
-                                ".*(is significantly best|has the lowest cost|(is no|No setting has a) clear winner).*"),
-                lines::toString);
+        String below = String.join("\n", lines) + "\n";
+        assertTrue(below.matches("(note: .{1,74}\n(  .{1,78}\n)?){1,10}([^.\n]+\\.\n)?"), below);
         String details = flat(run(scenario, "--details").out());
         assertTrue(details.contains("peers that open a link") && details.contains("all links of the overlay"), details);
     }
@@ -108,30 +96,19 @@ class ShortRankingTest {
                 out.lines().filter(line -> line.matches("[| ]*policy .*")).toList();
         assertEquals(1, headings.size(), out);
         assertTrue(headings.get(0).contains("kbit/s") && out.lines().allMatch(line -> line.length() <= 80), out);
-        assertEquals(
-                !headings.get(0).matches(".*delivered.* p .*max.*"), flat(out).contains("--details adds columns"), out);
     }
 
     @Test
-    void theAnswerStatesThePriceOnlyIfTheLeaderSendsMore() {
-        String out = flat(twoThousand());
-        JsonNode values = JsonMapper.shared()
-                .readTree(Run.egoist("compare", folder.toString(), "--format=json")
-                        .out())
-                .at("/answer/values");
-        String price = "The price is %s kbit/s of control traffic per peer, against %s with close-random."
-                .formatted(
-                        NumberText.fixed(values.at("/0/control_kbits_per_s").asDouble(), 2),
-                        NumberText.fixed(values.at("/1/control_kbits_per_s").asDouble(), 2));
-        assertTrue(out.contains(price), out);
-        assertFalse(out.contains("messages/s"), out);
-
-        // Neither policy searches for better links, so both send only what keeps the overlay alive.
-        String alike = twoThousand(
-                "--details", "--force", "--set=policies=[bitcoin, {policy: bitcoin, most-links: 8, as: limited}]");
-        assertTrue(flat(alike).contains("That of ") || flat(alike).contains("Those of "), alike);
-        assertFalse(alike.contains("price"), alike);
-        assertTrue(alike.contains("messages/s"), alike);
+    void theFirstCommandEndsWithACaptionAndATable() {
+        String out = twoThousand("-q");
+        String change = " +\\+\\S+ \\+-\\S+ +<?0\\.\\d{3}";
+        String row = "\\S+ +\\S+ \\+-\\S+%s +[a-z]+ +\\d+\\.\\d\\d +\\d+\\.\\d\\d\n";
+        assertTrue(
+                out.matches("Path delay: 60 peers, k = 6, 3 seeds, mode protocol \\(less is better\\)\n\n"
+                        + "policy +mean \\(ms\\) +change % +p +verdict +kbit/s +paths %\n"
+                        + row.formatted("") + row.formatted(change).repeat(2) + "(\n(?s).*)?"),
+                out);
+        assertTrue(twoThousand("--details", "--force", "--set=policies=bitcoin").contains("messages/s"));
     }
 
     @Test
@@ -143,7 +120,7 @@ class ShortRankingTest {
         assertTrue(
                 flat(String.join(" ", lines))
                         .contains(
-                                "note: overlays of more than 'game.exact-up-to' peers are measured from sampled sources; raise 'game.sources' for more precision "),
+                                "note: overlays of more than 'game.exact-up-to' peers are measured from sampled sources; raise 'game.sources' for more precision"),
                 lines::toString);
     }
 
@@ -159,9 +136,8 @@ class ShortRankingTest {
                 .path("rows")
                 .path(0);
         assertTrue(row.path("p").asDouble() < 0.0005, row::toString);
-        String lead = "That of k-regular is "
-                + NumberText.fixed(100 * row.path("relative").asDouble(), 1) + " % higher (p < 0.001).";
-        assertTrue(out.contains("best-response has the lowest cost, ") && out.contains(lead), lead + " in " + out);
+        String change = " +" + NumberText.fixed(100 * row.path("relative").asDouble(), 0) + " +-";
+        assertTrue(out.matches(".* k-regular \\S+ \\S+" + Pattern.quote(change) + "\\d+ <0.001 worse .*"), out);
     }
 
     @Test
@@ -204,9 +180,7 @@ class ShortRankingTest {
                 .expect(0)
                 .out());
         assertTrue(
-                out.matches(".*Of 5 settings, best-response is the only one that can be ranked in 5. At penalty = 1, .*"
-                        + " With k-closest .* is delivered. --details prints the remarks on 3 more settings"),
-                out);
+                out.matches(".* k-closest( \\S+<){5} .* delivers less, so it cannot win.*") && !out.contains("*"), out);
     }
 
     @Test
@@ -241,7 +215,7 @@ class ShortRankingTest {
                 sweep: {rule: {key: messages.forwarding, values: [flood, tree]}}
                 compare: {by: messages-p90-ms, among: rule}
                 """).out());
-        assertTrue(out.matches(".*\\| rule \\| seeds \\|.*\\| tree \\| [1-5] \\| - \\| incomplete .*"), out);
+        assertTrue(out.matches(".* rule seeds .* tree [1-5] - incomplete .*"), out);
     }
 
     @Test
@@ -280,7 +254,7 @@ class ShortRankingTest {
         assertTrue(Run.egoist("compare", folder + "/ring", folder + "/r")
                 .expect(3)
                 .out()
-                .contains("| delivers less"));
+                .contains("  delivers less"));
         assertFalse(Comparisons.byCost(new ResultFolder(folder.resolve("r"))).settings().stream()
                 .flatMap(setting -> setting.entries().stream())
                 .filter(ComparisonResult.Entry::competes)

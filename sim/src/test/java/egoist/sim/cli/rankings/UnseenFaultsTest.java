@@ -69,7 +69,7 @@ class UnseenFaultsTest {
         String table = Run.egoist("compare", out, "--group=gone", "--by=unreachable-share", "--ranking")
                 .expect(0)
                 .out();
-        assertTrue(table.matches("(?s).*\\| k-random +\\| +1[.0]* .*"), table);
+        assertTrue(table.matches("(?s).*\nk-random +1[.0]* .*"), table);
     }
 
     @Test

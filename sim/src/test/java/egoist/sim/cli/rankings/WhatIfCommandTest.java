@@ -168,7 +168,7 @@ class WhatIfCommandTest {
     void theMarkdownTableNamesItsMode() {
         String out = whatIf(measured.toString(), "-q", "--format=markdown").out();
 
-        assertTrue(out.contains("\n| ") && out.contains(", in mode game ("), out);
+        assertTrue(out.contains("\n| ") && out.contains(", mode game ("), out);
     }
 
     @Test
@@ -179,7 +179,7 @@ class WhatIfCommandTest {
         List<String> lines =
                 whatIf(measured.toString()).expect(ExitCodes.OK).out().lines().toList();
         assertEquals(answer.lines().toList(), lines.subList(1, lines.size()));
-        assertTrue(lines.size() <= 15 && answer.lines().allMatch(line -> line.length() <= 80), answer);
+        assertTrue(lines.size() <= 21 && answer.lines().allMatch(line -> line.length() <= 80), answer);
         assertTrue(
                 answer.contains("k-regular (running)") && answer.contains("\n  egoist node deploy --policy"), answer);
         assertTrue(whatIf(measured.toString(), "--details").out().lines().count() > 30);

@@ -48,7 +48,7 @@ abstract class WhatIfRuns {
     Run whatIf(String... settings) {
         List<String> arguments = new ArrayList<>(
                 List.of("run", "../scenarios/what-if.yaml", "--set=seeds=2", "--out=" + folder.resolve("out")));
-        // BestChangesRunsTest covers the list that follows the verdict.
+        // BestChangesRunsTest covers the list of new links.
         arguments.add("--set=today-changes=0");
         arguments.addAll(List.of(settings));
         return Run.egoist(arguments.toArray(String[]::new)).expect(ExitCodes.OK);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.ExitCodes;
 import egoist.sim.cli.Run;
+import egoist.sim.report.NumberText;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows.PeerPlace;
@@ -42,7 +43,7 @@ class WhatIfTest extends WhatIfRuns {
             }
         }
         assertEquals(
-                bothWays ? 7 : 9,
+                bothWays ? 7 : opened < 4 ? 8 : 9,
                 rows().stream().map(Summary.Row::policy).distinct().count());
         Summary.Row rival = row(bothWays ? "best-response-both-ways" : "best-response");
         assertTrue(rival.cost().mean() < 0.9 * row("today").cost().mean());
@@ -53,7 +54,8 @@ class WhatIfTest extends WhatIfRuns {
     void aSmallOverlayInWhichAllAreLinkedHasRivalsToo(int members, int opened) throws IOException {
         whatIf(overlay(members, opened, true));
         assertEquals(row("full-mesh").cost().mean(), row("today").cost().mean(), 1e-6);
-        assertEquals(7, rows().size());
+        // Four members get k = 2, with which close-random would become a bare ring.
+        assertEquals(members == 4 ? 6 : 7, rows().size());
     }
 
     /** Writes the file in which every member states the same policy. */
@@ -221,6 +223,75 @@ class WhatIfTest extends WhatIfRuns {
         }
         Run.egoist("report", out).expect(ExitCodes.OK);
         assertTrue(Files.readString(folder.resolve("out/report.html")).contains(command));
+    }
+
+    /** Some pairs have no delay, so that a cost with a penalty would differ from that of the existing paths. */
+    @ParameterizedTest
+    @CsvSource({"2, false, k=today", "5, false, k=today", "2, true, 'k=4,6'", "0, true, k=today"})
+    void everyOutputHasTheSameRowsMeansAndBaseline(int opened, boolean bothWays, String degrees) throws IOException {
+        String delays = overlay(12, opened, bothWays);
+        Path matrix = folder.resolve("mine.csv");
+        Files.writeString(
+                matrix, Files.readString(matrix).replaceAll("(?<=,)\\d*[0-6]\\.5", opened == 2 ? "nan" : "$0"));
+        if (opened == 0) {
+            Files.delete(folder.resolve("mine.links.csv"));
+        }
+        String[] study = {delays, "--set=" + degrees, "--set=today-changes=3", "--quiet"};
+        List<String> table = whatIf(study)
+                .out()
+                .lines()
+                .skip(3)
+                .takeWhile(line -> !line.isEmpty())
+                .toList();
+        JsonNode json = JsonMapper.shared()
+                .readTree(
+                        Run.egoist("compare", folder + "/out", "--format=json").out());
+        JsonNode values = json.at("/answer/values");
+        List<String> file = Files.readAllLines(folder.resolve("out/ranking.csv"));
+        String page = Files.readString(folder.resolve("out/report.html"));
+        JsonNode report =
+                JsonMapper.shared().readTree(page.split("id=\"data\">", 2)[1].split("</script>", 2)[0]);
+
+        assertEquals(
+                values.valueStream().toList(), report.at("/answer/settings").findValues("values"));
+        assertEquals(json.path("verdict"), report.path("verdict"));
+        assertEquals(List.of(values.size(), values.size()), List.of(table.size(), file.size() - 1));
+        String baseline = opened == 0 ? "balanced-best-response" : "today";
+        double base = values.valueStream()
+                .filter(value -> value.path("policy").asString().equals(baseline))
+                .mapToDouble(value -> value.path("mean").asDouble())
+                .sum();
+        for (int i = 0; i < values.size(); i++) {
+            String policy = values.get(i).path("policy").asString();
+            double mean = values.get(i).path("mean").asDouble();
+            assertTrue(table.get(i).matches(policy + " .* " + NumberText.fixed(mean, 1) + " .*"), table::toString);
+            assertTrue(file.get(i + 1).matches(policy + ",.*," + NumberText.text(mean) + ",.*"), file::toString);
+            assertEquals(mean / base - 1, values.get(i).path("relative").asDouble(0), 1e-6, policy);
+            if (policy.equals(json.at("/verdict/policy").asString())
+                    && values.get(i).path("k").equals(json.at("/verdict/k"))) {
+                assertEquals(
+                        1 - mean / base, json.at("/verdict/gain_over_today").asDouble(), 1e-6);
+            }
+        }
+    }
+
+    @Test
+    void newLinksThatGainEnoughAreTheVerdictIfNoPolicyIs() throws IOException {
+        String[] study = {overlay(10, 1, true), "--set=today-changes=3", "--set=policies=full-mesh"};
+        assertEquals("change-links", verdict(study).path("action").asString());
+        String said = words(whatIf(study).out());
+        assertTrue(said.matches(".* 1 (\\S+ <-> \\S+) .* Add the 3 listed links \\(\\1 first\\), to get .*"), said);
+    }
+
+    @Test
+    void aPolicyThatBecomesABareRingIsNeitherAdvisedNorWaitedFor() throws IOException {
+        String delays = overlay(7, 1, true);
+        String said = words(whatIf(delays, "--set=seeds=6", "--set=k=2", "--set=policies=close-random")
+                .out());
+        assertTrue(said.contains("it becomes a bare ring on nodes with k = 2. Keep what runs"), said);
+        running(7, "close-random", 2, "");
+        JsonNode verdict = verdict(delays, "--set=seeds=6", "--set=policies=close-random");
+        assertEquals("keep false", verdict.path("action").asString() + " " + verdict.path("wait"));
     }
 
     @Test

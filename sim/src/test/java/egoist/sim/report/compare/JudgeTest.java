@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.inference.TTest;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +32,45 @@ class JudgeTest {
     void pValueMatchesAKnownExample() {
         // t = 2.2 / (sqrt(3.7) / sqrt(5)) = 2.5574 with 4 degrees of freedom.
         assertEquals(0.0628, Judge.pValue(new double[] {1, 5, 0, 2, 3}), 0.0005);
+    }
+
+    private static List<Difference> tests(double[]... sides) {
+        Judge judge = new Judge(ResultColumn.COST, 0.05, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+        List<Candidate> candidates = IntStream.range(0, sides.length)
+                .mapToObj(side -> BareCandidates.of(
+                        new Treatment("p" + side, 2, 9, "delay", Point.NONE),
+                        Map.of(0, sides[side][0], 1, sides[side][1], 2, sides[side][2])))
+                .toList();
+        List<Judge.Pair> pairs = IntStream.range(0, sides.length / 2)
+                .mapToObj(pair -> new Judge.Pair(candidates.get(2 * pair), candidates.get(2 * pair + 1)))
+                .toList();
+        return judge.rows(pairs, judge.family(pairs));
+    }
+
+    /** The expected values are from {@code scipy.stats.ttest_rel} and its {@code confidence_interval}. */
+    @Test
+    void positiveValuesAreTestedByTheirRatiosAndOthersByTheirDifferences() {
+        Difference ratios =
+                tests(new double[] {50, 100, 200}, new double[] {61, 119, 243}).get(0);
+        assertEquals(0.0016552622, ratios.pValue(), 1e-9);
+        assertEquals(0.0400711214, ratios.relativeHalfWidth(), 1e-7);
+        assertEquals("+21 +-4", ratios.changeText());
+        assertEquals(Difference.Verdict.WORSE, ratios.verdict());
+        Difference differences =
+                tests(new double[] {0, 100, 200}, new double[] {11, 119, 243}).get(0);
+        assertEquals(0.1270465293, differences.pValue(), 1e-9);
+        assertEquals(0.4136916010, differences.relativeHalfWidth(), 1e-7);
+    }
+
+    @Test
+    void identicalTestsCountOnce() {
+        double[] a = {50, 100, 200};
+        double[] b = {61, 119, 243};
+        double alone = tests(a, b).get(0).pValue();
+        tests(a, b, a, b, a, b).forEach(test -> assertEquals(alone, test.pValue()));
+        assertEquals(
+                2 * alone,
+                tests(a, b, a, b, a, new double[] {51, 99, 203}).get(1).pValue());
     }
 
     @Test

@@ -1,7 +1,6 @@
 package egoist.sim.report.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.metric.Metrics;
@@ -14,6 +13,7 @@ import egoist.sim.report.results.RunPeriod;
 import egoist.sim.report.results.Series;
 import egoist.sim.report.results.Trend;
 import egoist.sim.result.ComparisonSettings;
+import egoist.sim.result.Note;
 import egoist.sim.result.NoteKind;
 import egoist.sim.result.OwnOutcome;
 import egoist.sim.result.ResultColumn;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The sentence follows from the table, for random tables with ties, missing values, missing paths and noise in the
+ * The sentence and the notes follow from the table, for random tables with ties, missing values, missing paths and noise in the
  * other policies.
  */
 class SentenceTest {
@@ -77,13 +77,8 @@ class SentenceTest {
     @Test
     void itAgreesWithEveryVerdictAndStatesEveryCaveat() {
         List<String> metrics = List.copyOf(Metrics.registry().names());
-        Set<Caveat> seen = EnumSet.of(
-                Caveat.SHORTFALL,
-                Caveat.DELIVERS_MORE,
-                Caveat.STAYS_SPLIT,
-                Caveat.SPLIT_BEFORE,
-                Caveat.AHEAD_BY_SHORTFALL,
-                Caveat.REVERSED);
+        Set<Caveat> seen =
+                EnumSet.of(Caveat.STAYS_SPLIT, Caveat.SPLIT_BEFORE, Caveat.AHEAD_BY_SHORTFALL, Caveat.REVERSED);
         for (int seed = 0; seed < Effort.cases(400, 20_000); seed++) {
             SplitMix64 random = new SplitMix64(seed);
             String metric = metrics.get(random.nextInt(metrics.size()));
@@ -101,55 +96,46 @@ class SentenceTest {
                                     .describe("dial-cost", false)
                                     .column(false));
             List<ComparisonResult.Entry> entries = result.entries().toList();
-            String sentence = new RankingSummary(result).sentences().get(0);
-            String where = "seed " + seed + ": " + sentence;
+            String sentence = new RankingText(result).conclusion();
+            String printed = new RankingTable(result).print(false, true, false, 80);
+            String where = "seed " + seed + ": " + printed;
+            entries.forEach(entry ->
+                    assertEquals(entry.verdict() == Verdict.BEST, sentence.equals(entry.name() + " is best."), where));
+            assertEquals(entries.get(0).verdict() != Verdict.BEST, printed.endsWith(sentence + "\n"), where);
+            checkLayout(printed, where);
             if (entries.get(0).competes()) {
-                checkVerdicts(entries, sentence, where);
-                checkPaths(result, byCost, sentence, where);
-                assertTrue(
-                        byCost
-                                || (sentence.matches(".*value of dial-cost( is|,) [0-9.]+ " + unit + ".*")
-                                        && !sentence.matches(".*\\+-[0-9.]+ (?!" + unit + ").*")),
-                        where);
+                checkPaths(result, byCost, where);
             }
             entries.forEach(entry -> seen.addAll(entry.caveats()));
         }
         assertEquals(EnumSet.allOf(Caveat.class), seen);
     }
 
-    private static void checkVerdicts(List<ComparisonResult.Entry> entries, String sentence, String where) {
-        for (ComparisonResult.Entry entry : entries) {
-            String name = entry.name();
-            boolean worse = entry.verdict() == Verdict.WORSE;
-            assertEquals(entry.verdict() == Verdict.BEST, sentence.startsWith(name + " has the "), where);
-            assertTrue(worse || !sentence.matches(".*significantly better than [^.]*" + name + ".*"), where);
-            assertFalse(worse && sentence.matches(".*not significantly: .* That of " + name + " is .*"), where);
-            boolean preventsAWin = entry.verdict() == Verdict.UNCLEAR && !sentence.contains(" are tied");
-            assertTrue(
-                    sentence.contains(name)
-                            || !(preventsAWin
-                                    || entry.candidate().values().seeds().isEmpty()),
-                    where);
-        }
+    /** A caption of one line, one table, notes of at most two lines, and at most one sentence. */
+    private static void checkLayout(String printed, String where) {
+        assertTrue(
+                printed.matches("[^\n]+ is better\\)\n\npolicy  [^\n]+\n(p\\d  [^\n]+\n)+"
+                        + "(\n(note: [^\n]+\n(  [^\n]+\n)?)*([^\n.]+\\.\n)?)?"),
+                where);
+        assertTrue(printed.lines().allMatch(line -> line.length() <= 80), where);
     }
 
-    private static void checkPaths(ComparisonResult result, boolean byCost, String sentence, String where) {
+    private static void checkPaths(ComparisonResult result, boolean byCost, String where) {
         List<ComparisonResult.Entry> ranked =
                 result.entries().filter(ComparisonResult.Entry::competes).toList();
         Candidate.Paths ofLeader = ranked.get(0).candidate().paths();
         int sign = ranked.get(0).treatment().widerIsBetter() ? -1 : 1;
         List<Candidate.Paths> ofRivals =
                 ranked.stream().skip(1).map(entry -> entry.candidate().paths()).toList();
+        String said = Note.texts(new RankingNotes(result).brief()).toString();
         assertEquals(
                 byCost && ofRivals.stream().anyMatch(paths -> sign * paths.cost() < sign * ofLeader.cost()),
-                sentence.matches(
-                        ".* has the (shortest|widest) paths, .* but 5 % of its pairs have none, against 0 %.*"),
+                said.contains("missing paths decide the order"),
                 where);
+        assertTrue(ofLeader.missingPercent() == 0 || said.contains("some pairs have no path"), where);
         assertEquals(
-                !byCost && ofLeader.missingPercent() > 0, sentence.contains("5 % of the pairs have no path"), where);
-        assertEquals(
-                byCost && ofRivals.stream().anyMatch(paths -> paths.trend().change() != 0),
-                sentence.contains("has not settled."),
+                result.entries().anyMatch(entry -> entry.trend().change() != 0),
+                said.contains("has not settled"),
                 where);
         List<String> notes = new RankingNotes(result).all();
         result.entries()
@@ -189,46 +175,5 @@ class SentenceTest {
 
         assertEquals(matters, notes.brief().stream().anyMatch(note -> note.kind() == NoteKind.NO_PATH));
         assertTrue(notes.all().get(0).matches("some pairs have no path with [^,]*; set .*"), notes.all()::toString);
-    }
-
-    @Test
-    void theLeadOverTheReferenceIsStatedOnce() {
-        List<Candidate> candidates = new ArrayList<>();
-        Map.of(
-                        "a",
-                        Map.of(0, 10.0, 1, 12.0, 2, 11.0),
-                        "b",
-                        Map.of(0, 13.0, 1, 10.0, 2, 12.0),
-                        "start",
-                        Map.of(0, 50.0, 1, 52.1, 2, 51.0))
-                .forEach((policy, values) ->
-                        candidates.add(BareCandidates.of(new Treatment(policy, 2, 9, "delay", Point.NONE), values)));
-        Judge judge = new Judge(ResultColumn.COST, Ranking.LEVEL, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED);
-        ComparisonResult result = ComparisonResult.of(
-                candidates, ComparisonSettings.DEFAULT.with("against", "start"), judge, true, false);
-        String sentence = new RankingSummary(result).sentences().get(0);
-        assertTrue(
-                sentence.matches("There is no clear winner.* than that of start .*, which is significant\\."),
-                sentence);
-    }
-
-    @Test
-    void aSweepSaysWhereEachPolicyWins() {
-        List<Candidate> candidates = new ArrayList<>();
-        for (int k = 2; k <= 5; k++) {
-            for (int peers : new int[] {10, 20}) {
-                String best = k < 4 ? "a" : (k == 4) == (peers == 10) ? "b" : "c";
-                for (String policy : List.of("a", "b", "c")) {
-                    candidates.add(BareCandidates.of(
-                            new Treatment(policy, k, peers, "delay", Point.NONE),
-                            policy.equals(best) ? Map.of(0, 1.0, 1, 1.1, 2, 1.0) : Map.of(0, 9.0, 1, 9.0, 2, 9.0)));
-                }
-            }
-        }
-        String text = new RankingSummary(result(candidates, ResultColumn.COST)).overview();
-        assertTrue(
-                text.contains("a is significantly best in 4 (k = 2, 3)")
-                        && text.contains("b is significantly best in 2 (n = 10 and k = 4; n = 20 and k = 5)"),
-                text);
     }
 }

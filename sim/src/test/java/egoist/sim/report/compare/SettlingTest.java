@@ -90,7 +90,7 @@ class SettlingTest {
         Files.writeString(folder.resolve("manifest.json"), manifest.replace('\'', '"'));
         ComparisonResult result = FolderComparisons.of(
                 new ResultFolder(folder), ComparisonSettings.DEFAULT.with("by", study.figure), Ranking.LEVEL, 0);
-        return new RankingNotes(result).all() + " " + new RankingSummary(result).sentences();
+        return new RankingNotes(result).all().toString();
     }
 
     private List<Note> notesThatMatter() {
@@ -120,7 +120,7 @@ class SettlingTest {
             String said = said(study, random, "");
             String ahead = (sign > 0) == figure.equals("efficiency") ? "b" : "a";
             assertTrue(
-                    said.contains("In the last quarter of the measured time, " + ahead + " is ahead")
+                    said.contains("in the last quarter of the measured time, the lead goes to " + ahead)
                             && said.contains("; set '"),
                     "seed " + seed + ": " + study + said);
         }

@@ -79,7 +79,8 @@ class ShortfallTest {
         if (less.values().seeds().size() == 1) {
             return Verdict.UNTESTED;
         }
-        if (exceeds(less.values(), more.values())) {
+        if (less.values().average() > more.values().average()
+                && exceeds(less.values().map(Math::log), more.values().map(Math::log))) {
             return Verdict.WORSE;
         }
         return exceeds(more.of(ExtraColumns.DELIVERED), less.of(ExtraColumns.DELIVERED))
@@ -136,9 +137,9 @@ class ShortfallTest {
                     .toList();
             ComparisonResult result = result(all, "path-cost", "");
             ComparisonResult.Entry leader = result.settings().get(0).leader();
-            String sentence = new RankingSummary(result).sentences().get(0);
+            String sentence = new RankingText(result).conclusion();
             String where = "study " + study + ": " + sentence;
-            assertTrue(sentence.matches("(There is no clear winner. )?" + leader.name() + " .*"), where);
+            assertTrue(sentence.startsWith(leader.name() + " "), where);
             result.entries().skip(1).forEach(entry -> {
                 double shortfall = leader.candidate().mean(ExtraColumns.DELIVERED)
                         - entry.candidate().mean(ExtraColumns.DELIVERED);

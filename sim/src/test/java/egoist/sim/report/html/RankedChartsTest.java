@@ -9,8 +9,8 @@ import egoist.sim.report.compare.ComparisonResult;
 import egoist.sim.report.compare.FolderComparisons;
 import egoist.sim.report.compare.RankedValues;
 import egoist.sim.report.compare.Ranking;
-import egoist.sim.report.compare.SweepLeaders;
 import egoist.sim.report.compare.Verdict;
+import egoist.sim.report.figure.CostSeries;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
 import egoist.sim.report.figure.SweepMap;
@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -155,7 +154,7 @@ class RankedChartsTest {
     }
 
     @Test
-    void plotStartsWithTheRankedResultAndWritesTheMissingPathsIntoEachCost() throws IOException {
+    void plotStartsWithTheRankedSeriesAndWritesTheMissingPathsIntoEachCost() throws IOException {
         List<Path> files = Run.egoist("plot", folder.resolve("plain").toString(), "--format=svg")
                 .expect(0)
                 .out()
@@ -191,7 +190,12 @@ class RankedChartsTest {
                         .count();
         assertTrue(ahead > 0);
         assertTrue(LatexTable.of(results).contains("delivers too little to win"));
-        List<SweepMap> maps = SweepMap.of(results.summary(), RankedValues.of(Optional.of(result), results), "n", "k");
+        List<SweepMap> maps = SweepMap.of(
+                results.summary(),
+                CostSeries.of(results, "cost"),
+                RankedValues.of(Optional.of(result), results),
+                "n",
+                "k");
         assertEquals(
                 List.of("cost", "ratio"), maps.stream().map(SweepMap::value).toList());
         for (SweepMap map : maps) {
@@ -202,12 +206,7 @@ class RankedChartsTest {
     }
 
     @Test
-    void plotDrawsTheRankingOfTheBestSettingAndTellsTheNotesOfItsTablesApart() {
-        ResultFolder results = ResultFolder.open(folder.resolve("plain"));
-        Map<String, String> best = new SweepLeaders(ranking(results, "by:messages-p90-ms"))
-                .best()
-                .get(0)
-                .at();
+    void plotDrawsOneRankingAndTellsTheNotesOfItsTablesApart() {
         Run run = Run.egoist(
                         "plot",
                         folder.resolve("plain").toString(),
@@ -215,13 +214,15 @@ class RankedChartsTest {
                         "--out=" + folder.resolve("by-time"),
                         "--format=svg")
                 .expect(0);
-        assertEquals("3", best.get("k"), "the best setting is not the first");
-        assertTrue(run.out().contains("answer.delay.n" + best.get("n") + ".k3."), run.out());
+        assertEquals(
+                1,
+                run.out().lines().filter(line -> line.contains("answer.delay.")).count(),
+                run.out());
         assertTrue(run.err().contains("note: in path-costs.tex: "), run.err());
     }
 
     @Test
-    void theHeatMapShowsTheLeaderOfTheBestSettingEvenIfAnotherLeadsMoreOften() throws IOException {
+    void theHeatMapShowsThePolicyThatLeadsMostOften() throws IOException {
         Path stored = Files.createDirectories(folder.resolve("rare"));
         StringBuilder runs = new StringBuilder("policy,k,n,metric,seed,cost_mean,trace_hash\n");
         for (String setting : List.of("2,10", "3,10", "2,20", "3,20")) {
@@ -232,7 +233,7 @@ class RankedChartsTest {
         Files.writeString(stored.resolve("manifest.json"), "{\"egoist\": \"0.18.0\", \"mode\": \"game\"}");
         ResultFolder results = new ResultFolder(stored);
         assertEquals(
-                "once",
+                "often",
                 RankedValues.of(Optional.of(ranking(results, "")), results).leader());
     }
 

@@ -74,11 +74,9 @@ class ReportLayoutTest {
 
     @ParameterizedTest
     @ValueSource(ints = {390, 768, 1280})
-    void aSweepStartsWithItsBestSettingItsLeadersAndItsHeatMap(int width) {
+    void aSweepStartsWithItsLeadersAndItsHeatMap(int width) {
         page.open(grid, width);
-        String best = page.text("#leaders th button").replace('\u00a0', ' ');
-        assertTrue(
-                page.text("#answer .lead").startsWith("By the means, the best setting is " + best + ", where"), best);
+        assertFalse(page.text("#answer").contains("By the means"), "neither k nor n has a best value");
         assertEquals(
                 true,
                 page.value(

@@ -18,13 +18,18 @@ class MeasureTableTest {
     }
 
     @Test
-    void valuesOfOneMeasureHaveEqualDecimals() {
-        String table = MeasureTable.of(
-                List.of(row("late", 483.366498, 1.82307049), row("late", 7, 1.3e-15), row("reached", 1, Double.NaN)),
-                Terminal.NONE);
-        assertTrue(table.contains("| 483.4 |    1.8 |"), table);
-        assertTrue(table.contains("|   7.0 |    0.0 |"), table);
-        assertTrue(table.contains("| 1.000 |      - |"), table);
+    void aMeasureHasOneRowWithEqualDecimals() {
+        MeasureSummary.Row other = new MeasureSummary.Row(
+                "mine", 8, 100, "delay", "late", "", new Interval(9, 7, 1.3e-15), Interval.NONE, Point.NONE, 10);
+        assertEquals(
+                """
+            measure      perigee                       mine
+            late     483.4 +-1.8  7.0 +-0.0 (9 of 10 seeds)
+            reached        1.000
+            """,
+                MeasureTable.of(
+                        List.of(row("late", 483.366498, 1.82307049), row("reached", 1, Double.NaN), other),
+                        Terminal.NONE));
     }
 
     @Test
@@ -32,7 +37,7 @@ class MeasureTableTest {
         String table = MeasureTable.of(
                 List.of(row("error", 3.5e-12, 2e-13), row("drift", -4e-7, Double.NaN), row("lost", 2e-6, 0)),
                 Terminal.NONE);
-        for (String shown : List.of(" 3.500e-12 | 2.000e-13 |", " -4.000e-07 |", " 0.000002 |")) {
+        for (String shown : List.of(" 3.500e-12 +-2.000e-13", " -4.000e-07", " 0.000002 ")) {
             assertTrue(table.contains(shown), table);
         }
     }

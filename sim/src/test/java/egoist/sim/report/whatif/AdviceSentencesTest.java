@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.Effort;
+import egoist.sim.report.NumberText;
 import egoist.sim.report.Treatment;
 import egoist.sim.report.results.ResultRows;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.sweep.Point;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Checks the verdict on random rows as a reader would: against the printed table. */
+/** Checks the verdict on random rows as a reader would: against the numbers of the table. */
 @Tag("slow")
 class AdviceSentencesTest {
     private static final List<String> POLICIES = List.of("balanced-best-response", "near", "far", "wide");
@@ -40,7 +40,7 @@ class AdviceSentencesTest {
             Pattern.compile("'--set (seeds|k)=\\d+'|'--set policies=|again when the overlay has settled");
 
     /** A line of the printed table. */
-    private record Shown(double mean, double change, String noPath) {}
+    private record Shown(double mean, String noPath) {}
 
     private static AdviceRow row(
             String policy, double cost, double spread, double missing, int seeds, String obstacle) {
@@ -89,7 +89,8 @@ class AdviceSentencesTest {
                 ? "{\"running\": {\"policy\": \"mine\", \"k\": 4, \"row_policy\": \"mine\"}}"
                 : "{}";
         AdviceRow mesh = row("full-mesh", 700, 0, 0, advice.today().runs().size(), "");
-        return new AdviceText(advice, List.of(mesh), JsonMapper.shared().readTree(facts), "mode game");
+        return new AdviceText(new AdviceRows(
+                advice, List.of(mesh), Optional.empty(), JsonMapper.shared().readTree(facts)));
     }
 
     @Test
@@ -100,22 +101,13 @@ class AdviceSentencesTest {
         assertTrue(said.contains("its paths are under 0.1 % shorter than those of the current overlay"), said);
     }
 
-    private static Map<String, Shown> table(AdviceText text) {
+    private static Map<String, Shown> table(Advice advice) {
         Map<String, Shown> rows = new HashMap<>();
-        text.table(80).lines().skip(2).filter(line -> !line.isBlank()).forEach(line -> {
-            String policy = line.substring(0, line.indexOf(' '));
-            List<String> cells =
-                    new ArrayList<>(List.of(line.replaceFirst(".*? 80 +", "").split(" +", -1)));
-            if (policy.equals("today")) {
-                cells.add(1, "0");
-            }
-            rows.put(
-                    policy.equals("mine") ? RUNNING : policy.equals("today") ? CURRENT : policy,
-                    new Shown(
-                            Double.parseDouble(cells.get(0)),
-                            Double.parseDouble(cells.get(1)),
-                            cells.size() > 2 ? cells.get(2) : ""));
-        });
+        Stream.of(Stream.of(advice.today()), advice.running().stream(), advice.alternatives().stream())
+                .flatMap(some -> some)
+                .forEach(row -> rows.put(
+                        advice.isRunning(row) ? RUNNING : row.isToday() ? CURRENT : row.entry(),
+                        new Shown(row.pathCost(), NumberText.fixed(100 * row.missing(), 1))));
         return rows;
     }
 
@@ -123,9 +115,10 @@ class AdviceSentencesTest {
     void everyPercentageIsInTheTableOrFollowsFromTheRowThatItNames() {
         Set<String> baselines = new HashSet<>();
         for (int seed = 0; seed < Effort.cases(1_000, 50_000); seed++) {
-            AdviceText text = text(draw(new Random(seed)));
-            Map<String, Shown> table = table(text);
-            String which = "seed " + seed + "\n" + text.table(80) + text.closing(80);
+            Advice advice = draw(new Random(seed));
+            AdviceText text = text(advice);
+            Map<String, Shown> table = table(advice);
+            String which = "seed " + seed + "\n" + table(advice) + text.closing(80);
             for (String sentence : text.sentences()) {
                 String subject = sentence.startsWith("Keep") || sentence.startsWith("The row")
                         ? RUNNING
@@ -145,9 +138,6 @@ class AdviceSentencesTest {
                                 said,
                                 share.group(1) == null ? 0.07 : 0.12,
                                 which);
-                        if (comparison.group(2).equals(CURRENT) && share.group(1) == null) {
-                            assertEquals(row.change, said, 1e-9, which);
-                        }
                         baselines.add(comparison.group(2));
                     } else if (!sentence.substring(0, share.start()).matches(".* than those of .*shorten those by ")) {
                         assertTrue(table.values().stream().anyMatch(row -> row.noPath.equals(share.group(2))), which);
@@ -164,7 +154,7 @@ class AdviceSentencesTest {
         for (int seed = 0; seed < Effort.cases(1_000, 50_000); seed++) {
             Advice advice = draw(new Random(seed));
             AdviceText text = text(advice);
-            String which = "seed " + seed + "\n" + text.table(80) + text.closing(80);
+            String which = "seed " + seed + "\n" + table(advice) + text.closing(80);
             for (AdviceRow row : Stream.concat(advice.alternatives().stream(), advice.running().stream())
                     .toList()) {
                 boolean awaited = row.equals(advice.baseline()) && advice.adapts();
@@ -194,6 +184,24 @@ class AdviceSentencesTest {
         Matcher seeds = Pattern.compile("seeds=(\\d+)").matcher(text(few).closing(200));
         assertTrue(seeds.find());
         assertTrue(noisy(Integer.parseInt(seeds.group(1))).change().isPresent());
+    }
+
+    @Test
+    void aPolicyWithLongerPathsIsPreferredOnlyForAStatedReason() {
+        Advice advice = new Advice(
+                row("today", 1000, 0, 0, 4, ""),
+                Optional.empty(),
+                true,
+                List.of(
+                        row("far", 700, 1, 0, 4, "builds hubs"),
+                        row("near", 800, 1, 0, 4, ""),
+                        row("balanced-best-response", 810, 1, 0, 4, "")));
+        String said = String.join(" ", text(advice).sentences());
+        assertTrue(
+                said.matches(
+                        ".*near is not recommended: [^:]* of balanced-best-response, which avoids hubs and so loses"
+                                + " fewer paths in a crash. Deploy balanced-best-response .*"),
+                said);
     }
 
     private static Advice noisy(int seeds) {
