@@ -95,6 +95,11 @@ final class FailureDetector {
         }
     }
 
+    boolean isSuspected(int member) {
+        Case examined = cases.get(member);
+        return examined != null && isOpen(examined) && examined.phase != Phase.CHECKING;
+    }
+
     private boolean isOpen(@Nullable Case examined) {
         return examined != null && examined.entry.equals(list.entry(examined.entry.origin()));
     }
@@ -132,12 +137,11 @@ final class FailureDetector {
             if (entry == null || order > 0 || list.hasFailed(member)) {
                 continue;
             }
-            Case examined = cases.get(member);
             if (order < 0) {
                 refutations.add(entry);
             } else if (member == self.id) {
                 exchange.repeatAnnouncement();
-            } else if (examined != null && isOpen(examined) && examined.phase != Phase.CHECKING) {
+            } else if (isSuspected(member)) {
                 suspicions.heard(member, from);
             } else if (!entry.departed()) {
                 Case opened = new Case(entry, false);

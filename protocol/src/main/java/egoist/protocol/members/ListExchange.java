@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
 
 /**
  * Keeps the {@link MemberList} equal to those of the neighbours. A member announces itself when it starts, when it is
@@ -154,8 +155,12 @@ final class ListExchange {
         self.send(member, new Comparison(list.digests(1), false));
     }
 
-    /** Answers a digest of the whole list with those of its parts, and these with the entries of the parts that differ. */
-    void onComparison(int from, Comparison theirs) {
+    /**
+     * Answers a digest of the whole list with those of its parts, and these with the entries of the parts that differ.
+     *
+     * @param suspected the members to leave out. A newcomer has missed their suspicion, and would pass them on to the next
+     */
+    void onComparison(int from, Comparison theirs, IntPredicate suspected) {
         int parts = theirs.digests().length;
         int[] own = list.digests(parts);
         if (Arrays.equals(own, theirs.digests())) {
@@ -168,6 +173,7 @@ final class ListExchange {
         }
         List<Version> differing = list.alive()
                 .filter(member -> own[list.part(member, parts)] != theirs.digests()[list.part(member, parts)])
+                .filter(suspected.negate())
                 .mapToObj(member -> list.version(Objects.requireNonNull(list.entry(member))))
                 .toList();
         news.send(from, differing);

@@ -135,7 +135,7 @@ public final class PartialNodePeer implements NodePeer {
         } else if (message instanceof ListMessage.Request request) {
             exchange.onRequest(from, request);
         } else if (message instanceof ListMessage.Comparison comparison) {
-            exchange.onComparison(from, comparison);
+            exchange.onComparison(from, comparison, detector::isSuspected);
         } else if (message instanceof ListMessage.Suspicion suspicion) {
             detector.onSuspicion(from, suspicion);
         }

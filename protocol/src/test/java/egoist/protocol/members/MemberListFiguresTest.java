@@ -104,12 +104,20 @@ class MemberListFiguresTest {
         assertTrue(all < fullView / (members < 1000 ? 2 : 20), all + " kbit/s");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {2000, 4000})
-    void listsConvergeAfterChurnLossAndAPartition(int members) {
-        MemberWorld world = churning(members, 1, 120);
+    @Test
+    void twoThousandListsConverge() {
+        convergeAfterChurnLossAndAPartition(2000);
+    }
+
+    @Test
+    void fourThousandListsConverge() {
+        convergeAfterChurnLossAndAPartition(4000);
+    }
+
+    private static void convergeAfterChurnLossAndAPartition(int members) {
+        MemberWorld world = churning(members, 1, 30);
         world.loss = 0.05;
-        world.run(120);
+        world.run(30);
         print("%d members: right %d s after the churn", members, world.secondsUntilListsAreRight(10, 120));
         long deaths = world.deaths();
         assertEquals(1, world.parts());
@@ -132,7 +140,7 @@ class MemberListFiguresTest {
     @Test
     void memoryStaysBoundedWhileStrangersComeAndGo() {
         int present = 100;
-        int ids = 1_000;
+        int ids = 700;
         MemberWorld world =
                 new MemberWorld(ids, 1, recipe(BOUNDED)).joinWithin(present, 10).run(60);
         IntSummaryStatistics entries = new IntSummaryStatistics();

@@ -141,6 +141,20 @@ class MemberListTest {
     }
 
     @Test
+    void aNewcomerDoesNotInheritASuspectedMember() {
+        MemberWorld world =
+                new MemberWorld(21, 17, recipe("bitcoin")).joinWithin(20, 10).run(60);
+        boolean[] suspected = {false};
+        world.listener = (from, to, message) -> suspected[0] |= message instanceof ListMessage.Suspicion;
+        world.crash(7);
+        while (!suspected[0]) {
+            world.run(1);
+        }
+        world.run(1).join(20);
+        assertNull(world.run(10).peer(20).announcement(7));
+    }
+
+    @Test
     void twoMembersThatCannotReachEachOtherStayListed() {
         MemberWorld world = MemberWorld.of(BOUNDED, 10, 9);
         int neighbour = world.peer(0).wiring().neighbour(0);
