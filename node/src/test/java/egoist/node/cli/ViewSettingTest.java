@@ -65,6 +65,15 @@ class ViewSettingTest extends InvitingMachines {
     }
 
     @Test
+    void aCommandThatStartsNoProgramsAcceptsTheUsersOwn() throws IOException {
+        Files.writeString(directory.resolve("mine.py"), "");
+        NodeConfig config = NodeConfigReader.withoutPrograms(Map.of())
+                .read(partial("policy: mine.py\nmessages: {forwarding: mine.py}"), List.of())
+                .orThrow();
+        assertTrue(config.recipe().hasPartialView());
+    }
+
+    @Test
     void aCommandFindsTheViewInAFileWithErrors() throws IOException {
         NodeConfig config = NodeConfigReader.withoutPrograms(Map.of())
                 .readEssential(partial("name: a\npolicy: [broken"), List.of())

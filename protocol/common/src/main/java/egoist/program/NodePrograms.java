@@ -7,6 +7,7 @@ import egoist.protocol.forwarding.Forwarding;
 import egoist.protocol.forwarding.ForwardingProblem;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.PolicyDecorator;
@@ -35,6 +36,12 @@ public final class NodePrograms {
     private final @Nullable Map<String, String> environment;
 
     private record Unstarted(String name) implements WiringPolicy, ForwardingRule {
+        /** Its inputs are unknown, so it must not be refused for them, as with a partial view. */
+        @Override
+        public Reads reads(int degree) {
+            return Reads.of();
+        }
+
         @Override
         public Wiring choose(WiringProblem problem) {
             throw new IllegalStateException(name + " was not started");
