@@ -384,7 +384,7 @@ final class CompareCommand implements Callable<Integer> {
             out.print(ComparisonTable.json(result, fields));
         } else if (format == ResultTable.Format.TABLE && !details) {
             out.print(new RankingTable(result).brief(true, columns)
-                    + BriefNotes.ofNoEffect(result.limits(), columns)
+                    + BriefNotes.ofNeverHidden(result.limits(), columns)
                     + changes.text(columns) + "\n" + advice.closing(columns));
         } else {
             print(result, false);

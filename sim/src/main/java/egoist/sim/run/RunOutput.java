@@ -111,7 +111,7 @@ public final class RunOutput {
                 table.get().brief(false, columns),
                 further,
                 advice.isPresent()
-                        ? BriefNotes.ofNoEffect(limits, columns)
+                        ? BriefNotes.ofNeverHidden(limits, columns)
                         : table.get().closing(columns));
     }
 

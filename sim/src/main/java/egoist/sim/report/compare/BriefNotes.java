@@ -51,10 +51,13 @@ public final class BriefNotes {
         return Paragraphs.fitted(lines, columns) + (rest == 0 ? "" : PREFIX + more(rest));
     }
 
-    /** Returns only the notes on settings without effect, which even the shortest form of a ranking must keep. */
-    public static String ofNoEffect(List<Note> notes, int columns) {
-        return of(
-                notes.stream().filter(note -> note.kind() == NoteKind.NO_EFFECT).toList(), columns);
+    /** Returns only the notes that even the shortest form of a ranking must keep. */
+    public static String ofNeverHidden(List<Note> notes, int columns) {
+        return of(notes.stream().filter(BriefNotes::isNeverHidden).toList(), columns);
+    }
+
+    private static boolean isNeverHidden(Note note) {
+        return note.kind() == NoteKind.NO_EFFECT || note.kind() == NoteKind.ESTIMATED_DELAYS;
     }
 
     /**
@@ -71,10 +74,10 @@ public final class BriefNotes {
         return Paragraphs.fitted(lines, columns) + (rest == 0 ? "" : more(rest));
     }
 
-    /** Returns the lines of the first notes, and of every later one on a setting without effect. */
+    /** Returns the lines of the first notes, and of every later one that is never hidden. */
     private static List<String> first(List<Note> notes, int count) {
         return lines(IntStream.range(0, notes.size())
-                .filter(i -> i < count || notes.get(i).kind() == NoteKind.NO_EFFECT)
+                .filter(i -> i < count || isNeverHidden(notes.get(i)))
                 .mapToObj(notes::get)
                 .toList());
     }

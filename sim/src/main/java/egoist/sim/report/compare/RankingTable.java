@@ -152,6 +152,7 @@ public final class RankingTable {
                         .values()
                         .keySet(),
                 entry -> entry.treatment().point());
+        EstimatedShares.addTo(table, result);
         return table;
     }
 

@@ -4,7 +4,6 @@ import egoist.sim.report.Treatment;
 import egoist.sim.report.compare.ComparisonResult;
 import egoist.sim.report.compare.RankingNotes;
 import egoist.sim.result.Note;
-import egoist.sim.result.NoteKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +39,7 @@ final class Footnotes {
                 subjects(result, note).stream()
                         .map(ComparisonResult.Entry::treatment)
                         .filter(all::contains)
-                        .forEach(qualified.computeIfAbsent(words(note.kind()), words -> new HashSet<>())::add);
+                        .forEach(qualified.computeIfAbsent(words(note), words -> new HashSet<>())::add);
             }
         }
         // Such a result has the better mean and an ordinary verdict, so nothing else says why it does not lead.
@@ -102,8 +101,9 @@ final class Footnotes {
     }
 
     /** Returns nothing for a note that only advises, or that repeats a verdict. */
-    private static String words(NoteKind kind) {
-        return switch (kind) {
+    private static String words(Note note) {
+        return switch (note.kind()) {
+            case ESTIMATED_DELAYS -> note.summary();
             case MISSING_RESULTS -> "some simulations are missing";
             case NO_EFFECT -> "a setting has no effect";
             case DIFFERENT_RUNS -> "the seeds or conditions differ";
