@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * two peers can find their differences without exchanging their lists.
  */
 final class MemberList {
-    /** So many former members may be kept even if fewer members are alive. */
+    /** So many former members may be kept even if there never were so many members. */
     static final int FORMER_ALLOWANCE = 256;
 
     private static final int INITIAL_IDS = 16;
@@ -32,10 +32,14 @@ final class MemberList {
     private long[] changedMicros = new long[INITIAL_IDS];
     private final BitSet listed = new BitSet();
     private final BitSet alive = new BitSet();
+    private int living;
     private final long[] digests = new long[Comparison.MAX_PARTS];
 
     /** An open-addressing table from keys to ids plus one. A map of objects would triple the memory of the list. */
     private int[] index = new int[2 * INITIAL_IDS];
+
+    /** The most members that were ever alive. The smaller side of a partition must remember the larger one. */
+    private int mostLiving;
 
     MemberList(MemberContext self) {
         this.self = self;
@@ -52,7 +56,7 @@ final class MemberList {
     }
 
     int living() {
-        return alive.cardinality();
+        return living;
     }
 
     @Nullable
@@ -134,6 +138,7 @@ final class MemberList {
         setAlive(member, false);
         entries[member] = entry;
         setAlive(member, !entry.departed());
+        mostLiving = Math.max(mostLiving, living);
         return true;
     }
 
@@ -163,12 +168,13 @@ final class MemberList {
     }
 
     /** Counts a listed member as alive or as failed. */
-    void setAlive(int member, boolean living) {
+    void setAlive(int member, boolean lives) {
         Announcement entry = entries[member];
-        if (entry != null && alive.get(member) != living) {
+        if (entry != null && alive.get(member) != lives) {
             long digest = SplitMix64.mix(keys[member] + entry.digest());
-            digests[part(member, digests.length)] += living ? digest : -digest;
-            alive.set(member, living);
+            digests[part(member, digests.length)] += lives ? digest : -digest;
+            alive.set(member, lives);
+            living += lives ? 1 : -1;
         }
         changedMicros[member] = self.now();
     }
@@ -191,7 +197,7 @@ final class MemberList {
         return Arrays.stream(digests).sum();
     }
 
-    /** Forgets the former members whose time is over, and the oldest ones beyond the number of living members. */
+    /** Forgets the former members whose time is over, and the oldest ones beyond the greatest size of the overlay. */
     void expire() {
         long oldest = self.now() - self.config.announcing().expiryMicros();
         int[] former = listed.stream()
@@ -200,7 +206,7 @@ final class MemberList {
                 .sorted(Comparator.comparingLong(member -> changedMicros[member]))
                 .mapToInt(Integer::intValue)
                 .toArray();
-        int surplus = former.length - Math.max(FORMER_ALLOWANCE, living());
+        int surplus = former.length - Math.max(FORMER_ALLOWANCE, mostLiving);
         int removed = 0;
         while (removed < former.length && (removed < surplus || changedMicros[former[removed]] < oldest)) {
             remove(former[removed++]);
