@@ -22,7 +22,6 @@ import egoist.protocol.parameter.RefusalException;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.Decision;
-import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -616,24 +615,6 @@ public final class Peer extends PeerNews implements NodePeer {
     }
 
     private PeerStatus status(int[] members) {
-        Wiring wiring = wiring();
-        int[] costs = Arrays.stream(wiring.toArray()).map(prober::cost).toArray();
-        IntPredicate hasCost = member -> member != id && prober.cost(member) >= 0;
-        int measured = (int) Arrays.stream(members).filter(hasCost).count();
-        return new PeerStatus(
-                id,
-                departure.phase(gone()),
-                wiring,
-                chosen(),
-                costs,
-                links.incomingIds(),
-                members,
-                measured,
-                database.size(),
-                database.digest(),
-                prober.loadThousandths(),
-                prober.health().patience(),
-                suspects.count(),
-                counts());
+        return new StatusSources(links, prober, database, suspects).status(this, departure.phase(gone()), members);
     }
 }
