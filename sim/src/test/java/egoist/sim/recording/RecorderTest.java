@@ -87,7 +87,7 @@ class RecorderTest extends ScriptedRecordings {
         String output = sim(0, "run", "DIR/real/scenario.yaml", "--set", "seeds=2", "--out", "DIR/simulated");
         assertFalse(output.contains("does not use"), output);
         assertTrue(
-                sim(0, "compare", "DIR/real", "DIR/simulated").matches("(?s).*16.67 +\\| +16.67 .*(equal|unclear).*"));
+                sim(0, "compare", "DIR/real", "DIR/simulated").matches("(?s).*16.67 +16.67 .*(equal|unclear).*"));
         assertTrue(sim(2, "run", "DIR/real/scenario.yaml", "--out", "DIR/real").contains("would overwrite"));
         assertTrue(sim(2, "verify", "DIR/real").contains("cannot be repeated"));
 

@@ -71,7 +71,7 @@ class LiveSettingsTest {
                 Study.egoist(0, "compare", study.results().toString()),
                 Files.readString(study.results().resolve("report.html")))) {
             assertTrue(output.contains(subject + " does not use game.epochs"));
-            assertTrue(output.contains(", in mode live") || output.contains("1 seed, mode live"));
+            assertTrue(output.contains(", in mode live") || output.contains(", mode live"));
         }
     }
 

@@ -19,13 +19,15 @@ import java.util.stream.Stream;
  *
  */
 record SweepGrid(ComparisonResult result, String axis, RankingColumns columns) {
-    /** Returns the table and the legend of its marks; empty if it is too wide even without the intervals. */
+    private record Form(boolean intervals, boolean maxLinks) {}
+
+    /** Returns the table and the legend of its marks; empty if it is too wide even without intervals and links. */
     Optional<String> text(int width) {
-        return Stream.of(true, false)
-                .filter(intervals -> table(intervals).lines().stream().allMatch(line -> TextWidth.of(line) <= width))
+        return Stream.of(new Form(true, true), new Form(false, true), new Form(false, false))
+                .filter(form -> table(form).lines().stream().allMatch(line -> TextWidth.of(line) <= width))
                 .findFirst()
-                .map(intervals -> String.join("\n", table(intervals).lines()) + "\n"
-                        + Paragraphs.fitted(List.of(legend(intervals)), width));
+                .map(form -> String.join("\n", table(form).lines()) + "\n"
+                        + Paragraphs.fitted(List.of(legend(form.intervals)), width));
     }
 
     private String legend(boolean intervals) {
@@ -42,24 +44,24 @@ record SweepGrid(ComparisonResult result, String axis, RankingColumns columns) {
         return String.join("; ", legend);
     }
 
-    private Columns table(boolean intervals) {
-        Columns table = new Columns(row("", setting -> ">", column -> ">"));
-        cells(intervals).forEach(table::row);
+    private Columns table(Form form) {
+        Columns table = new Columns(row(form, "", setting -> ">", column -> ">"));
+        cells(form).forEach(table::row);
         return table;
     }
 
     /** Returns the headings and the rows. */
-    private List<String[]> cells(boolean intervals) {
+    private List<String[]> cells(Form form) {
         Function<ComparisonResult.Entry, String> cell =
-                intervals ? columns.means() : columns.means().andThen(text -> text.replaceFirst(" \\+-\\S+", ""));
+                form.intervals ? columns.means() : columns.means().andThen(text -> text.replaceFirst(" \\+-\\S+", ""));
         List<String[]> rows = new ArrayList<>();
-        rows.add(row(
+        rows.add(row(form,
                 result.comparison().among() + " \\ " + axis,
                 setting -> setting.at().get(axis) + " ",
                 columns::heading));
         for (String name :
                 result.entries().map(ComparisonResult.Entry::name).distinct().toList()) {
-            rows.add(row(
+            rows.add(row(form,
                     name,
                     setting -> setting.entries().stream()
                             .filter(entry -> entry.name().equals(name))
@@ -72,15 +74,15 @@ record SweepGrid(ComparisonResult result, String axis, RankingColumns columns) {
         return rows;
     }
 
-    private String[] row(
-            String first, Function<ComparisonResult.Setting, String> cell, Function<ExtraColumns, String> last) {
+    private String[] row(Form form, String first, Function<ComparisonResult.Setting, String> cell, Function<ExtraColumns, String> last) {
         List<String> row = new ArrayList<>(List.of(first));
         result.settings().stream().map(cell).forEach(row::add);
         if (result.entries().anyMatch(entry -> entry.candidate().mean(ExtraColumns.DELIVERED) < 100)) {
             row.add(last.apply(ExtraColumns.DELIVERED));
         }
         Stream.of(ExtraColumns.LOST, ExtraColumns.MAX_LINKS, ExtraColumns.WORST, ExtraColumns.RECOVERY)
-                .filter(column -> result.entries().anyMatch(entry -> entry.shows(column)))
+                .filter(column -> form.maxLinks || column != ExtraColumns.MAX_LINKS)
+.filter(column -> result.entries().anyMatch(entry -> entry.shows(column)))
                 .map(last)
                 .forEach(row::add);
         return row.toArray(String[]::new);

@@ -277,13 +277,13 @@ class ReportInBrowserTest {
         assertEquals(List.of(true, true, true), run("""
                 const { rows } = data.answer.settings.find(setting => setting.label === 'k = ' + chosen.k + ', ' + chosen.point);
                 return [...document.querySelectorAll('#summary tbody th')].map(cell => cell.querySelector('.mark').textContent
-                  === rows.find(row => cell.textContent.startsWith(row.name)).cells[2]);
+                  === rows.find(row => cell.textContent.startsWith(row.name)).cells[data.answer.headings.indexOf('verdict')]);
                 """));
     }
 
     private static void theAnswerAndItsTableComeFirst() {
         String lead = browser.findElement(By.cssSelector("#answer .lead")).getText();
-        assertTrue(lead.contains("Of 16 settings, BR "), lead);
+        assertTrue(lead.matches("By the means, .*eps.*"), lead);
         assertEquals(true, run("""
                 return document.querySelector('#leaders tbody:nth-of-type(4)').getBoundingClientRect().bottom + scrollY < innerHeight;
                 """));
