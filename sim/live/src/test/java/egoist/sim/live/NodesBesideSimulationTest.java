@@ -165,7 +165,9 @@ class NodesBesideSimulationTest {
         Map<Endpoint, Integer> places = new ConcurrentHashMap<>();
         List<Node> nodes = new ArrayList<>();
         try {
+            long began = System.nanoTime();
             join(recipe, seed, places, nodes);
+            long joinSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began);
             TimeUnit.SECONDS.sleep(30L * MINUTES);
             Map<String, Double> bytes = new TreeMap<>();
             addBytes(nodes, -1, bytes);
@@ -176,9 +178,15 @@ class NodesBesideSimulationTest {
             bytes.values().removeIf(rate -> rate == 0);
             System.out.printf(
                     Locale.ROOT,
-                    "%s view, seed %d: %.1f ms, %.0f bytes/s %s%n",
+                    "%s view, seed %d: started in %d s (planned: %d), %d links, %.1f ms, %.0f bytes/s %s%n",
                     view,
                     seed,
+                    joinSeconds,
+                    JOIN_SECONDS,
+                    nodes.stream()
+                            .flatMap(node -> node.links().stream())
+                            .filter(Link::out)
+                            .count(),
                     outcome.pathMillis,
                     outcome.allBytes(),
                     bytes);
