@@ -159,7 +159,7 @@ final class MqttConnection implements Sessions.Owner {
             return codec.isVersion5() ? Packets.disconnect(reason.code, text) : null;
         }
         if (codec.isVersion5()) {
-            return reason.fitsConnAck() ? Packets.connAck(reason.code, false, text) : null;
+            return reason.fitsConnAck() ? Packets.connAck(reason.connAckCode(), false, text) : null;
         }
         return reason.hasReturnCode() ? Packets.connAck(reason.returnCode, false, text) : null;
     }

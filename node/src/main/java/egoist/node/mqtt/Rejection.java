@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class Rejection extends IOException {
     private static final long serialVersionUID = 1;
     private static final int NO_CONNACK = -1;
+    private static final int SERVER_UNAVAILABLE = 0x88;
     private static final int MAX_TEXT = 500;
 
     /** The reasons, each with its reason code of MQTT 5 and its CONNACK return code of MQTT 3. */
@@ -49,6 +50,14 @@ final class Rejection extends IOException {
          */
         boolean fitsConnAck() {
             return this != STOPPING && this != SILENT && this != TOPIC_ALIAS;
+        }
+
+        /**
+         * Returns the code for a CONNACK of MQTT 5. Only there may a failed store be "Server unavailable", which tells
+         * the client to try again.
+         */
+        int connAckCode() {
+            return this == NOT_STORED ? SERVER_UNAVAILABLE : code;
         }
 
         boolean hasReturnCode() {

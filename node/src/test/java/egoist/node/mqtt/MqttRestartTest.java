@@ -184,13 +184,16 @@ class MqttRestartTest {
                 .send("10 'MQTT' 04 c0 0000 'persistent' 'u' 'secret'")
                 .expect("20 00 03")
                 .expectClosed();
+        rig.open()
+                .send("10 'MQTT' 05 40 0000 " + FOR_AN_HOUR + " 'persistent' 'secret'")
+                .expectStart("20 00 88");
         RawClient writer = rig.connect5("new", "00");
         for (int attempt = 0; attempt < 2; attempt++) {
             writer.send("34 't' 0001 00 <b>").expectStart("50 0001 80");
         }
         writer.send("30 't' 00 <c>");
         reader.expect("30 't' <c>");
-        assertEquals(4, rig.server.status().rejected().get("not-stored"));
+        assertEquals(5, rig.server.status().rejected().get("not-stored"));
     }
 
     @Test
