@@ -39,6 +39,20 @@ public final class BriefNotes {
             NoteKind.UNSEEN_FAULT,
             NoteKind.SHORT_TIMEOUT);
 
+    /** The routine caveats on results. Other notes name a mistake or quote an error, and are useless in part. */
+    private static final Set<NoteKind> SHORTENED = EnumSet.of(
+            NoteKind.DOUBTFUL_ORDER,
+            NoteKind.NO_PATH,
+            NoteKind.UNSETTLED,
+            NoteKind.UNRANKED,
+            NoteKind.CUT_OFF,
+            NoteKind.FEW_SEEDS,
+            NoteKind.START_CUT,
+            NoteKind.LOST_LINKS,
+            NoteKind.FEWER_LINKS,
+            NoteKind.RING,
+            NoteKind.SMALL_DEGREE);
+
     private static final String PREFIX = "note: ";
     private static final String SEE_DETAILS = "; see --details";
 
@@ -97,7 +111,7 @@ public final class BriefNotes {
         UnaryOperator<String> counted = text ->
                 policies.size() > 2 ? text.replace(String.join(", ", policies), policies.size() + " policies") : text;
         for (String whole : List.of(PREFIX + note.summary(), PREFIX + counted.apply(note.summary()))) {
-            if (fits(whole)) {
+            if (fits(whole) || !SHORTENED.contains(note.kind())) {
                 return whole;
             }
         }
