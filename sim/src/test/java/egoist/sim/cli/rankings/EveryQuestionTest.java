@@ -107,13 +107,7 @@ class EveryQuestionTest {
         long rows = result.entries().count();
         assertEquals(rows + 1, table.data().csv().lines().count(), where);
         assertEquals(
-                rows,
-                table.detailed("", 500)
-                        .lines()
-                        .skip(3)
-                        .takeWhile(line -> !line.isEmpty())
-                        .count(),
-                where);
+                rows + 1, table.detailed("", 500).split("\n\n", -1)[1].lines().count(), where);
         assertEquals(
                 rows + 1,
                 LatexTable.of(result)
