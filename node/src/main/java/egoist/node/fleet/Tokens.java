@@ -57,9 +57,10 @@ public final class Tokens {
                 throw new UserError("the authority knows no token for '" + name + "'" + Nearest.clause(name, names));
             }
             int count = folder.withdraw(name);
+            // The count lacks the tokens that only a fast clock shows as expired, although these have ended too.
             out.println(
                     count == 0
-                            ? "there is no unused token for " + name
+                            ? "no earlier token for " + name + " can be used any more"
                             : "withdrew " + ErrorWording.count(count, "token") + " for " + name);
             if (!folder.holders(name).isEmpty()) {
                 out.println(name + " stays a member; " + local.suggest("remove " + name)

@@ -148,6 +148,17 @@ class OneOffTokenTest extends InvitingMachines {
     }
 
     @Test
+    void aWithdrawalThatCountsNoTokenStillSaysThatAllHaveEnded() throws Exception {
+        invite("server", "--name=server", "--for=laptop");
+        for (String expected : List.of("withdrew 1 token for laptop", "no earlier token for laptop can be used")) {
+            CommandRun withdrawal = CommandRun.of(
+                    "invite", "--withdraw=laptop", "-c", file("server").toString());
+            assertEquals(0, withdrawal.code(), withdrawal::toString);
+            assertTrue(withdrawal.out().contains(expected), withdrawal::toString);
+        }
+    }
+
+    @Test
     void theFoundersLineCanRunTwiceAtOnceButNotWithOtherSettings() throws Exception {
         String[] line = {
             "--name=server",
