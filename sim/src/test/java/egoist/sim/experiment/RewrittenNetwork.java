@@ -44,12 +44,15 @@ final class RewrittenNetwork {
         JSON_GRAPH_1,
         JSON_GRAPH_2,
         IGRAPH,
-        YED;
+        YED,
+        CYTOSCAPE_FLAT,
+        ADJACENCY,
+        GEPHI;
 
         /** Returns the settings that keep the links whose status is not the given word. */
         String settings(String down, boolean directed) {
             String column = switch (this) {
-                case CYTOSCAPE -> "data.status";
+                case CYTOSCAPE, CYTOSCAPE_FLAT -> "data.status";
                 case GRAPHOLOGY, GRAPHOLOGY_MIXED -> "attributes.status";
                 case JSON_GRAPH_1, JSON_GRAPH_2 -> "metadata.status";
                 default -> "status";
@@ -190,6 +193,19 @@ final class RewrittenNetwork {
                 "{'data': [], " + stated + ", 'elements': {'nodes': ["
                         + nodes(listed, "{'data': {'id': '%s', 'name': '%s'}}", number, name, ",") + "], 'edges': ["
                         + edges("{'data': " + edge + "}", number, ",") + "]}}";
+            case CYTOSCAPE_FLAT -> {
+                String elements = "[" + nodes(listed, "{'data': {'id': '%s', 'label': '%s'}}", number, name, ",") + ","
+                        + edges("{'data': " + edge + "}", number, ",") + "]";
+                yield directed ? "{" + stated + ", 'elements': " + elements + "}" : elements;
+            }
+            case ADJACENCY ->
+                "{" + stated + ", 'nodes': [" + nodes(listed, "{'id': %s, 'name': '%s'}", number, name, ",")
+                        + "], 'adjacency': ["
+                        + listed.stream().map(this::neighbours).collect(Collectors.joining(",")) + "]}";
+            case GEPHI ->
+                "{'nodes': [" + nodes(listed, "{'id': '%s', 'label': '%s'}", number, name, ",") + "], 'edges': ["
+                        + edges(edge.replace("}", ", 'type': '" + (directed ? "D" : "Und") + "irected'}"), number, ",")
+                        + "]}";
             case GRAPHOLOGY, GRAPHOLOGY_MIXED -> {
                 boolean mixed = dialect == Dialect.GRAPHOLOGY_MIXED;
                 String own =
@@ -229,6 +245,14 @@ final class RewrittenNetwork {
                         + "</graph></graphml>";
         };
         return text.replace('\'', '"');
+    }
+
+    private String neighbours(Host host) {
+        return links.stream()
+                .filter(link -> link.from.equals(host) || (!directed && link.to.equals(host)))
+                .map(link -> "{'status': '%s', 'id': %d}"
+                        .formatted(link.status, (link.from.equals(host) ? link.to : link.from).number))
+                .collect(Collectors.joining(",", "[", "]"));
     }
 
     private static String nodes(

@@ -83,6 +83,11 @@ final class GraphTables {
             // Only a graph that is otherwise directed marks its undirected links.
             directedByDefault = Objects.requireNonNullElse(directedByDefault, true);
         }
+        // Gephi states the direction as the type of a link.
+        String type = attributes.getOrDefault("type", attributes.getOrDefault("Type", ""));
+        if (isDirected == null && (type.equalsIgnoreCase(DIRECTED) || type.equalsIgnoreCase(UNDIRECTED))) {
+            isDirected = type.equalsIgnoreCase(DIRECTED);
+        }
         if (isDirected != null) {
             (isDirected ? directed : undirected).set(count);
         }
