@@ -22,6 +22,7 @@ import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.text.ModeTables;
 import egoist.sim.report.text.RankingFile;
 import egoist.sim.result.ComparisonSettings;
+import egoist.sim.result.EstimatedShares;
 import egoist.sim.result.Note;
 import egoist.sim.result.NoteKind;
 import egoist.sim.result.Outcomes;
@@ -99,7 +100,7 @@ public final class RunFolder implements AutoCloseable {
         this.keys = keys;
         this.manifest = manifest;
         this.store = store;
-        this.files = new ResultFiles(directory, axes, ResultColumn.ALL, grouped);
+        this.files = new ResultFiles(directory, axes, ResultColumn.ALL, grouped, EstimatedShares.in(sweep.notes()));
     }
 
     /**
@@ -342,7 +343,7 @@ public final class RunFolder implements AutoCloseable {
     ExperimentRunner.Listener begin(IntConsumer done, Consumer<SimulationResult> onFinish, Runnable onFailure)
             throws IOException {
         files.close();
-        files = new ResultFiles(directory, axes, ResultColumn.ALL, grouped);
+        files = new ResultFiles(directory, axes, ResultColumn.ALL, grouped, EstimatedShares.in(sweep.notes()));
         raw.delete();
         Files.deleteIfExists(directory.resolve(RankingFile.NAME));
         own = new OwnResults();

@@ -1,8 +1,12 @@
 package egoist.sim.changes;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.cli.Run;
+import egoist.sim.report.figure.Figure;
+import egoist.sim.report.figure.Figures;
+import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +31,7 @@ class EstimatedDelaysTest {
                         "run",
                         "../scenarios/what-if.yaml",
                         "--set=seeds=2",
-                        "--set=policies=k-closest",
+                        "--set=policies=k-closest,best-changes",
                         "--set=today-links=one-way",
                         "--set=network.latency.file=" + folder.resolve("mine.csv"),
                         "--out=" + out)
@@ -44,8 +48,15 @@ class EstimatedDelaysTest {
         for (String output : outputs) {
             assertTrue(output.replaceAll("[\\s\\\\~]+", " ").contains("25 % of the present links"), output);
         }
-        List<String> ranking = Files.readAllLines(Path.of(out, "ranking.csv"));
-        assertTrue(
-                ranking.get(0).endsWith(",estimated_percent") && ranking.get(1).endsWith(",25"), ranking.toString());
+        for (String file : List.of("ranking.csv", "runs.csv", "summary.csv", "changes.csv")) {
+            List<String> rows = Files.readAllLines(Path.of(out, file));
+            assertTrue(rows.get(0).endsWith(",estimated_percent") && rows.get(1).endsWith(",25"), file + rows);
+        }
+        List<Figure> charts = Figures.ofAllPoints(ResultFolder.open(Path.of(out)));
+        assertFalse(charts.isEmpty());
+        for (Figure chart : charts) {
+            assertTrue(chart.footnotes().toString().contains("25 % of the present links"), chart.id());
+        }
+        Run.egoist("verify", out).expect(0);
     }
 }

@@ -5,6 +5,7 @@ import egoist.sim.report.OutputTable;
 import egoist.sim.report.Paragraphs;
 import egoist.sim.report.Summary;
 import egoist.sim.result.ComparisonSettings;
+import egoist.sim.result.EstimatedShares;
 import egoist.sim.result.Note;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -152,7 +153,12 @@ public final class RankingTable {
                         .values()
                         .keySet(),
                 entry -> entry.treatment().point());
-        EstimatedShares.addTo(table, result);
+        EstimatedShares shares = EstimatedShares.in(result.limits());
+        if (!shares.isEmpty()) {
+            table.add(
+                    EstimatedShares.COLUMN,
+                    entry -> shares.percent(entry.treatment().point().toString()));
+        }
         return table;
     }
 

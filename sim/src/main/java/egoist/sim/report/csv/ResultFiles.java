@@ -9,6 +9,7 @@ import egoist.sim.report.MeasureSummary;
 import egoist.sim.report.NumberText;
 import egoist.sim.report.OutputTable;
 import egoist.sim.report.Summary;
+import egoist.sim.result.EstimatedShares;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.ResultFile;
 import egoist.sim.sweep.Point;
@@ -62,6 +63,7 @@ public final class ResultFiles implements AutoCloseable {
 
     private final Path directory;
     private final List<String> axes;
+    private final EstimatedShares shares;
 
     private final Map<ResultFile, Output> files = new EnumMap<>(ResultFile.class);
 
@@ -87,7 +89,7 @@ public final class ResultFiles implements AutoCloseable {
 
     /** Creates or replaces the files, with the given quantities as the columns of {@code runs.csv}. */
     public ResultFiles(Path directory, List<String> axes, List<ResultColumn> figures) throws IOException {
-        this(directory, axes, figures, false);
+        this(directory, axes, figures, false, EstimatedShares.NONE);
     }
 
     /**
@@ -95,11 +97,14 @@ public final class ResultFiles implements AutoCloseable {
      *
      * @param grouped whether the scenario has groups; only then are {@code groups.csv} and the column {@code group} of
      *     {@code peers.csv} written
+     * @param shares unless empty, they are the last column of the files that have the ranked costs
      */
-    public ResultFiles(Path directory, List<String> axes, List<ResultColumn> figures, boolean grouped)
+    public ResultFiles(
+            Path directory, List<String> axes, List<ResultColumn> figures, boolean grouped, EstimatedShares shares)
             throws IOException {
         this.directory = directory;
         this.axes = List.copyOf(axes);
+        this.shares = shares;
 
         Files.deleteIfExists(directory.resolve(ResultFile.GROUPS.fileName()));
         Files.deleteIfExists(directory.resolve(GroupFiles.SUMMARY));
@@ -117,7 +122,12 @@ public final class ResultFiles implements AutoCloseable {
     private void create(ResultFile file, List<String> columns) throws IOException {
         CsvWriter writer = open(file.fileName());
         files.put(file, new Output(writer, columns.size()));
-        writer.writeRecord(SpreadsheetText.of(file.header(columns, axes)));
+        writer.writeRecord(SpreadsheetText.of(withShare(file, file.header(columns, axes), EstimatedShares.COLUMN)));
+    }
+
+    private List<String> withShare(ResultFile file, List<String> row, String share) {
+        boolean hasCosts = file == ResultFile.RUNS || file == ResultFile.CHANGES;
+        return hasCosts && !shares.isEmpty() ? joined(row, List.of(share)) : row;
     }
 
     private void append(ResultFile file, List<String> keys, Point point, List<List<String>> rows) {
@@ -127,8 +137,10 @@ public final class ResultFiles implements AutoCloseable {
         }
         List<String> values =
                 axes.stream().map(axis -> point.values().getOrDefault(axis, "")).toList();
+        String share = Integer.toString(shares.percent(point.toString()));
         for (List<String> row : rows) {
-            output.writer.writeRecord(SpreadsheetText.of(file.row(keys, fitted(row, output.width), values)));
+            output.writer.writeRecord(
+                    SpreadsheetText.of(withShare(file, file.row(keys, fitted(row, output.width), values), share)));
         }
     }
 
@@ -269,7 +281,7 @@ public final class ResultFiles implements AutoCloseable {
 
     /** Writes {@code summary.csv}. */
     public void writeSummary(List<Summary.Row> rows) throws IOException {
-        Files.writeString(directory.resolve("summary.csv"), summary(axes, rows));
+        Files.writeString(directory.resolve("summary.csv"), summary(axes, rows, shares));
     }
 
     /** Writes {@code measures-summary.csv}. */
@@ -279,6 +291,10 @@ public final class ResultFiles implements AutoCloseable {
 
     /** Returns the summary as CSV. The axes follow the columns of the first release. */
     public static String summary(List<String> axes, List<Summary.Row> rows) {
+        return summary(axes, rows, EstimatedShares.NONE);
+    }
+
+    private static String summary(List<String> axes, List<Summary.Row> rows, EstimatedShares shares) {
         OutputTable<Summary.Row> table = new OutputTable<>(rows);
         table.addTreatment(Summary.Row::treatment);
         addCosts(table);
@@ -291,6 +307,9 @@ public final class ResultFiles implements AutoCloseable {
         });
         if (!figures.containsKey(ResultColumn.BITS.intervalColumn())) {
             table.addAxes(axes, Summary.Row::point);
+        }
+        if (!shares.isEmpty()) {
+            table.add(EstimatedShares.COLUMN, row -> shares.percent(row.point().toString()));
         }
         return table.csv();
     }

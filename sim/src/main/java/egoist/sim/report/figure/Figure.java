@@ -5,6 +5,7 @@ import egoist.sim.report.Treatment;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The data of one chart of simulation results, independent of how it is drawn. The chart has either curves with
@@ -14,6 +15,7 @@ import java.util.Map;
  * @param setting the parameter values shown; n or k is 0 if it varies along the x axis
  * @param categories labels of the positions 0, 1, ... on the x axis; empty if x is numeric
  * @param warmup the x at which the warm-up ends in a chart over time; otherwise NaN
+ * @param caveats footnotes on the data of the whole study
  */
 public record Figure(
         String id,
@@ -22,7 +24,8 @@ public record Figure(
         Treatment.Setting setting,
         List<String> categories,
         List<Series> series,
-        double warmup) {
+        double warmup,
+        List<String> caveats) {
     /** The id of the chart of the share of peers that messages have reached over time. */
     public static final String REACH_ID = "reach";
 
@@ -76,6 +79,18 @@ public record Figure(
         series = List.copyOf(series);
     }
 
+    /** Creates a chart without caveats. */
+    public Figure(
+            String id,
+            Kind kind,
+            Words words,
+            Treatment.Setting setting,
+            List<String> categories,
+            List<Series> series,
+            double warmup) {
+        this(id, kind, words, setting, categories, series, warmup, List.of());
+    }
+
     /** Creates a chart without a warm-up period. */
     public Figure(
             String id,
@@ -104,14 +119,19 @@ public record Figure(
     }
 
     Figure with(Words otherWords, List<Series> otherSeries) {
-        return new Figure(id, kind, otherWords, setting, categories, otherSeries, warmup);
+        return new Figure(id, kind, otherWords, setting, categories, otherSeries, warmup, caveats);
+    }
+
+    Figure withCaveats(List<String> others) {
+        return new Figure(id, kind, words, setting, categories, series, warmup, others);
     }
 
     /** Returns what must stand below the chart, such as the share of the paths that its costs leave out. */
     public List<String> footnotes() {
         Map<String, List<Remark>> remarks = new LinkedHashMap<>();
         series.forEach(curve -> remarks.put(curve.name, curve.remarks));
-        return Remark.footnotes(remarks);
+        return Stream.concat(Remark.footnotes(remarks).stream(), caveats.stream())
+                .toList();
     }
 
     /** Returns the seconds in one unit of the x axis; NaN if that axis is not a time. */

@@ -9,6 +9,8 @@ import egoist.sim.report.results.FolderModes;
 import egoist.sim.report.results.GroupSummary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
+import egoist.sim.result.EstimatedShares;
+import egoist.sim.result.StoredNotes;
 import egoist.sim.scenario.Mode;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
@@ -78,6 +80,15 @@ public final class Figures {
         List<String> first = ranked.chartIds();
         figures.sort(Comparator.comparingInt(
                 figure -> first.contains(figure.id()) ? first.indexOf(figure.id()) : first.size()));
+        List<Summary.Row> summary = folder.summary();
+        List<String> caveats = EstimatedShares.in(StoredNotes.in(folder.manifest(), policies(summary)))
+                .footnotes(summary.stream()
+                        .map(Summary.Row::point)
+                        .filter(at)
+                        .map(Point::toString)
+                        .distinct()
+                        .toList());
+        figures.replaceAll(figure -> figure.withCaveats(caveats));
         return figures;
     }
 
