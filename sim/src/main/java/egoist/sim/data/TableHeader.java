@@ -123,7 +123,9 @@ public record TableHeader(List<String> titles, int lastLine, List<String> firstR
             first--;
         }
         int last = main;
-        while (last + 1 < rows.size() && continuesHeader(rows.get(last + 1), written)) {
+        while (last + 1 < rows.size()
+                && continuesHeader(rows.get(last + 1), written)
+                && !lacksPlace(rows.get(last + 1), written)) {
             last++;
         }
         List<String> titles = merge(rows.subList(first, last + 1), written.size());
@@ -228,6 +230,14 @@ public record TableHeader(List<String> titles, int lastLine, List<String> firstR
                 && row.text(0).isEmpty()
                 && row.text(1).isEmpty()
                 && row.cells().stream().allMatch(cell -> !Amount.of(cell).isNumber() || cell.endsWith("%"));
+    }
+
+    /** A host without a place has no number either, and its empty coordinates may be the first two cells. */
+    private static boolean lacksPlace(Table.Row row, List<String> titles) {
+        int latitude = Table.column(titles, "lat", "latitude");
+        return latitude >= 0
+                && Table.column(titles, "lon", "lng", "long", "longitude") >= 0
+                && row.text(latitude).isEmpty();
     }
 
     /**

@@ -145,6 +145,15 @@ class RewrittenNetworkTest {
     }
 
     @Test
+    void aFirstHostWithoutAPlaceIsNoPartOfTheHeader() throws IOException {
+        Files.writeString(folder.resolve("links.csv"), "from,to\na,x\nx,b\nb,c\nc,a\n");
+        Files.writeString(folder.resolve("places.csv"), "lat,lon,name\n50,8,a\n51,9,b\n52,7,c\n,,x\n");
+        double last = costOfStart(read(PLACES + "start: links.csv\n"));
+        Files.writeString(folder.resolve("places.csv"), "lat,lon,name\n,,x\n50,8,a\n51,9,b\n52,7,c\n");
+        assertEquals(last, costOfStart(read(PLACES + "start: links.csv\n")));
+    }
+
+    @Test
     void theIdsThatAnEditorHasNumberedDoNotOverrideTheLabels() throws IOException {
         String graph =
                 "<graphml><graph edgedefault='undirected'>%s<edge source='n0' target='n1'/><edge source='n1' target='n2'/></graph></graphml>";
