@@ -14,7 +14,7 @@ policies:
   - {policy: bounded-best-response, budget-kbps: 1, as: bounded-1}
   - {policy: bounded-best-response, budget-kbps: 1.2, as: bounded-1.2}
   - {policy: bounded-best-response, budget-kbps: 2, as: bounded-2}
-  - {policy: bounded-best-response, budget-kbps: 3.5, as: bounded-3.5}
+  - {policy: bounded-best-response, budget-kbps: 0, as: bounded-unlimited}
   - bounded-best-response
   - scramble
   - {policy: scramble, in-links: 2.5, as: scramble-limited}

@@ -11,7 +11,7 @@ metric: delay
 policies:
   - {policy: bounded-best-response, budget-kbps: 1.2, as: bounded-1.2}
   - {policy: bounded-best-response, budget-kbps: 2, as: bounded-2}
-  - {policy: bounded-best-response, budget-kbps: 3.5, as: bounded-3.5}
+  - {policy: bounded-best-response, budget-kbps: 0, as: bounded-unlimited}
   - bounded-best-response
   - {policy: scramble, in-links: 2.5, as: scramble-limited}
 penalty: 1000
