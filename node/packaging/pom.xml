@@ -185,7 +185,7 @@
     <profile><!-- ./mvnw -Pcompatibility -DskipTests verify: programs that use the supported types of the last release still compile and link. This module is built last. -->
       <id>compatibility</id>
       <properties>
-        <egoist.release>13672442</egoist.release>
+        <egoist.release>70cac2f2</egoist.release>
         <released>${project.build.directory}/released/${egoist.release}</released>
       </properties>
       <build>

@@ -142,7 +142,8 @@ class StoredFleetTest {
                 "fac81e06",
                 "4888dc51",
                 "2b9d957b",
-                "13672442"
+                "13672442",
+                "70cac2f2"
             })
     void theStoreOfTheServerKeepsItsRetainedMessage(String commit) throws Exception {
         StoredNode.copy(commit, folder);
@@ -165,7 +166,8 @@ class StoredFleetTest {
         "945932fb, policy: balanced-best-response, balanced-best-response",
         "4888dc51, policy: balanced-best-response, bounded-best-response",
         "2b9d957b, policy: balanced-best-response, bounded-best-response",
-        "13672442, policy: balanced-best-response, bounded-best-response"
+        "13672442, policy: balanced-best-response, bounded-best-response",
+        "70cac2f2, policy: balanced-best-response, bounded-best-response"
     })
     void aThirdMachineJoinsWithAnUnusedToken(String commit, String option, String currentPolicy) throws Exception {
         StoredNode.copy(commit, folder);
@@ -196,7 +198,9 @@ class StoredFleetTest {
         "2b9d957b, server",
         "2b9d957b, sensor",
         "13672442, server",
-        "13672442, sensor"
+        "13672442, sensor",
+        "70cac2f2, server",
+        "70cac2f2, sensor"
     })
     void aStoredDeploymentStillApplies(String commit, String machine) throws Exception {
         StoredNode.copy(commit, folder);
