@@ -615,6 +615,7 @@ public final class Peer extends PeerNews implements NodePeer {
     }
 
     private PeerStatus status(int[] members) {
-        return new StatusSources(links, prober, database, suspects).status(this, departure.phase(gone()), members);
+        return new StatusSources(id, links, prober, database, suspects)
+                .status(departure.phase(gone()), wiring(), chosen(), members, counts());
     }
 }

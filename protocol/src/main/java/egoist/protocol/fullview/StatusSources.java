@@ -6,18 +6,17 @@ import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 
-/** The components of a {@link Peer} from which its {@link PeerStatus} is read. */
-record StatusSources(Links links, LinkProber prober, LinkStateDatabase database, SuspectLinks suspects) {
-    PeerStatus status(Peer peer, PeerStatus.Phase phase, int[] members) {
-        Wiring wiring = peer.wiring();
+/** The components of a peer from which its {@link PeerStatus} is read. */
+record StatusSources(int id, Links links, LinkProber prober, LinkStateDatabase database, SuspectLinks suspects) {
+    PeerStatus status(PeerStatus.Phase phase, Wiring wiring, Wiring chosen, int[] members, PeerStatus.Counts counts) {
         int[] costs = Arrays.stream(wiring.toArray()).map(prober::cost).toArray();
-        IntPredicate hasCost = member -> member != peer.id() && prober.cost(member) >= 0;
+        IntPredicate hasCost = member -> member != id && prober.cost(member) >= 0;
         int measured = (int) Arrays.stream(members).filter(hasCost).count();
         return new PeerStatus(
-                peer.id(),
+                id,
                 phase,
                 wiring,
-                peer.chosen(),
+                chosen,
                 costs,
                 links.incomingIds(),
                 members,
@@ -27,6 +26,6 @@ record StatusSources(Links links, LinkProber prober, LinkStateDatabase database,
                 prober.loadThousandths(),
                 prober.health().patience(),
                 suspects.count(),
-                peer.counts());
+                counts);
     }
 }
