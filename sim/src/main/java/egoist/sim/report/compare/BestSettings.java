@@ -40,10 +40,9 @@ public final class BestSettings {
         this.result = result;
         List<Result> all = new ArrayList<>();
         result.settings().forEach(setting -> setting.entries().forEach(entry -> all.add(new Result(setting, entry))));
-        RankingText text = new RankingText(result);
         Figures.groups(all, each -> List.of(each.entry.name(), axes(each, false))).values().stream()
                 .flatMap(contest -> best(contest).stream())
-                .forEach(winner -> best.computeIfAbsent(text.name(winner.entry), name -> new ArrayList<>())
+                .forEach(winner -> best.computeIfAbsent(result.name(winner.entry), name -> new ArrayList<>())
                         .add(winner));
     }
 

@@ -345,4 +345,11 @@ public record ComparisonResult(
     public Stream<Entry> entries() {
         return settings.stream().flatMap(setting -> setting.entries.stream());
     }
+
+    /** Returns the value of an entry, with the axis if the value alone says nothing. */
+    String name(Entry entry) {
+        return entry.name().matches("true|false|none|all|-?[0-9].*")
+                ? comparison().among() + " = " + entry.name()
+                : entry.name();
+    }
 }

@@ -231,10 +231,7 @@ public record RankingText(ComparisonResult comparisonResult) {
                 : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.get(names.size() - 1);
     }
 
-    /** Returns the value of an entry, with the axis if the value alone says nothing. */
     String name(ComparisonResult.Entry entry) {
-        return entry.name().matches("true|false|none|all|-?[0-9].*")
-                ? comparisonResult.comparison().among() + " = " + entry.name()
-                : entry.name();
+        return comparisonResult.name(entry);
     }
 }
