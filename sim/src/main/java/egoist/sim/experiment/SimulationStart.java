@@ -44,7 +44,8 @@ final class SimulationStart {
         if (changes != null) {
             return new StartLinks(Objects.requireNonNull(changes.file()), policy, costs(scenario, simulation, shared));
         }
-        if (policy instanceof UntouchedLinks today && simulation.label().equals(PresentOverlay.TODAY)) {
+        UntouchedLinks today = UntouchedLinks.of(policy);
+        if (today != null && simulation.label().equals(PresentOverlay.TODAY)) {
             // A peer with a partial view cannot look up the members that a file names, so it starts with its links.
             return new StartLinks(today.policy(), policy, costs(scenario, simulation, shared));
         }

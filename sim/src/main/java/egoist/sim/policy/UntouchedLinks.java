@@ -20,6 +20,11 @@ public record UntouchedLinks(WiringPolicy policy) implements PolicyDecorator {
     /** The key of a scenario, and the label of this policy. */
     public static final String START = "start";
 
+    /** Returns the policy if it is such a baseline, or else null. */
+    public static @Nullable UntouchedLinks of(WiringPolicy policy) {
+        return policy instanceof UntouchedLinks untouched ? untouched : null;
+    }
+
     public LinksFromFile file() {
         return (LinksFromFile) policy;
     }
