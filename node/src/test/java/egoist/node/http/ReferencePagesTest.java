@@ -90,7 +90,7 @@ class ReferencePagesTest {
             ## Protocol
 
             A node accepts all [keys of `protocol`](../../../sim/docs/reference/protocol-keys.md) except `defaults` and `real-sizes`.
-            It refuses `view: partial` and `upkeep: none`. A change needs a restart.
+            It refuses `upkeep: none`. A change needs a restart, and all members need the same [`view`](../views.md).
             These defaults differ from the simulator's:
 
             """).append(header("key", "node", "simulator"));

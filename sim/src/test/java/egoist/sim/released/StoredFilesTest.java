@@ -133,8 +133,13 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"fac81e06, node.journal", "4888dc51, node.journal", "2b9d957b, node.journal", "13672442, node.journal",
-        "70cac2f2, node.journal"})
+    @CsvSource({
+        "fac81e06, node.journal",
+        "4888dc51, node.journal",
+        "2b9d957b, node.journal",
+        "13672442, node.journal",
+        "70cac2f2, node.journal"
+    })
     void theJournalOfAFounderReplays(String commit, String file) {
         Path journal = Path.of("../node").resolve(SAMPLES).resolve(commit + "/node/server/" + file);
         assertTrue(egoist("replay", journal.toString()).contains("identical"));
