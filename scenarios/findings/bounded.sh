@@ -5,7 +5,6 @@
 ./egoist sim run scenarios/budget.yaml --set seeds=3 --out results/budget    # slow
 ./egoist sim run scenarios/findings/runs/budget-planetlab.yaml --out results/budget-planetlab    # slow
 ./egoist sim run scenarios/findings/runs/budget-ten-thousand.yaml --out results/budget-ten-thousand    # slow
-./egoist sim run scenarios/findings/runs/budget-ten-thousand.yaml --set seeds=1 --out results/budget-ten-thousand-first    # slow
 
 # Does the lead hold with real sizes?
 ./egoist sim run scenarios/findings/runs/budget-real-sizes.yaml --out results/budget-real-sizes    # slow
@@ -28,7 +27,7 @@
 ./egoist sim run scenarios/findings/runs/bounded-virtual.yaml --out results/bounded-virtual-100000
 ./egoist sim run scenarios/partial-views.yaml --out results/partial-views    # slow
 ./egoist sim run scenarios/hundred-thousand-churn.yaml --set peers=1000 --set seeds=3 --set game.exact-up-to=500 --out results/thousand-churn
-./egoist sim run scenarios/hundred-thousand-churn.yaml --set peers=10000 --set seeds=3 --out results/ten-thousand-churn    # slow
+./egoist sim run scenarios/hundred-thousand-churn.yaml --set peers=10000 --out results/ten-thousand-churn    # slow
 ./egoist sim run scenarios/hundred-thousand-churn.yaml --out results/hundred-thousand-churn    # slow
 
 # How fast does a random overlay improve?

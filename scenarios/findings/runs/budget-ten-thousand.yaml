@@ -10,10 +10,9 @@ metric: delay
 # A number in a label is the budget.
 policies:
   - {policy: bounded-best-response, budget-kbps: 1.2, as: bounded-1.2}
-  - {policy: bounded-best-response, budget-kbps: 2, as: bounded-2}
   - {policy: scramble, in-links: 2.5, as: scramble-limited}
 penalty: 1000
-seeds: 3
+seeds: 1
 seed: 1
 duration: 20m
 warmup: 15m
