@@ -86,8 +86,7 @@ class RecorderTest extends ScriptedRecordings {
 
         String output = sim(0, "run", "DIR/real/scenario.yaml", "--set", "seeds=2", "--out", "DIR/simulated");
         assertFalse(output.contains("does not use"), output);
-        assertTrue(
-                sim(0, "compare", "DIR/real", "DIR/simulated").matches("(?s).*16.67 +16.67 .*(equal|unclear).*"));
+        assertTrue(sim(0, "compare", "DIR/real", "DIR/simulated").matches("(?s).*16.67 +16.67 .*(equal|unclear).*"));
         assertTrue(sim(2, "run", "DIR/real/scenario.yaml", "--out", "DIR/real").contains("would overwrite"));
         assertTrue(sim(2, "verify", "DIR/real").contains("cannot be repeated"));
 
@@ -109,7 +108,7 @@ class RecorderTest extends ScriptedRecordings {
         assertEquals(line, row("what-if", "today").cost().mean(), 1e-6);
         assertTrue(sim(0, "validate", "../scenarios/what-if.yaml", "--set", delays, "--set", "peers=3", "--set", "k=1")
                 .contains("exactly the 4 members"));
-        assertTrue(sim(
+        assertFalse(sim(
                         0,
                         "validate",
                         "DIR/real/scenario.yaml",
@@ -119,7 +118,7 @@ class RecorderTest extends ScriptedRecordings {
                         "policies=k-random",
                         "--set",
                         "protocol.view=partial")
-                .contains("left out: peers with partial views"));
+                .contains("left out"));
     }
 
     @Test

@@ -37,15 +37,16 @@ class StoredMessagesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "results-rules, --among=application, --measure=propagation-p90-ms, time until 90 % have a message is 264 ms",
-        "results-partial, --among=policy, --measure=messages-p90-ms, time until 90 % have a message is 121 ms",
-        "results-live, --among=mode, --figure=cost, the cost is 59.7 ms"
+        "results-rules, --among=application, --measure=propagation-p90-ms, Time until 90 % have a message, tree 264 +-75",
+        "results-partial, --among=policy, --measure=messages-p90-ms, Time until 90 % have a message, bounded-best-response 121 +-57",
+        "results-live, --among=mode, --figure=cost, Path delay, protocol 59.7"
     })
-    void resultsAnswerNewQuestions(String name, String among, String by, String answer) throws IOException {
+    void resultsAnswerNewQuestions(String name, String among, String by, String title, String row) throws IOException {
         String out = egoist("compare", path(name), among, by);
-        assertTrue(out.replaceAll("\\s+", " ").contains(answer), out);
+        assertTrue(out.startsWith(title) && out.replaceAll("\\s+", " ").contains(row), out);
         egoist("report", path(name), among, by);
-        assertTrue(Files.readString(Path.of(path(name), "report.html")).contains(answer));
+        String mean = row.split(" ", -1)[1];
+        assertTrue(Files.readString(Path.of(path(name), "report.html")).contains('"' + mean), mean);
         if (Effort.THOROUGH || name.equals("results-live")) {
             assertTrue(egoist("plot", path(name), among, by, "--format=svg").startsWith(path(name + "/plots/answer.")));
         }
@@ -57,14 +58,17 @@ class StoredMessagesTest {
         egoist("verify", path("results-rules"), "--allow-programs", "--quiet");
     }
 
-    /** The first has churn, and 0.12 has corrected the penalties in its cost. */
+    /**
+     * The first has churn, and 0.12 has corrected the penalties in its cost. Its other policy, bounded best response, has
+     * another search since 0.19.
+     */
     @ParameterizedTest
     @CsvSource({"partial.yaml, results-partial, path-cost", "live.yaml, results-live, cost"})
     void simulationsGiveTheirStoredCosts(String scenario, String results, String figure) {
         egoist(
                 "run",
                 path(scenario),
-                "--only=seed=0" + (scenario.equals("live.yaml") ? ",mode=protocol" : ""),
+                "--only=seed=0" + (scenario.equals("live.yaml") ? ",mode=protocol" : ",policy=close-random"),
                 "--out",
                 path("again"));
         String compared = egoist("compare", path(results), path("again"), "--figure", figure, "--format=csv");

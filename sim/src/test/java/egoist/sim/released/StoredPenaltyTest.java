@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Studies by 0.17 keep their numbers and rankings. One of churn has a penalty in its cost, but was ranked by the
@@ -38,6 +39,13 @@ class StoredPenaltyTest {
         return json(Files.readString(SAMPLE.resolve("plain.json")));
     }
 
+    /** Returns the rows of a ranking without the results of its tests, which 0.17 made on differences instead of ratios. */
+    private static JsonNode ranking(JsonNode printed) {
+        JsonNode rows = printed.at("/answer/values").deepCopy();
+        rows.forEach(row -> ((ObjectNode) row).remove(List.of("p", "relative_ci95", "verdict")));
+        return rows;
+    }
+
     private JsonNode runAgain(String... options) throws IOException {
         String text =
                 new ResultFolder(Path.of(STORED)).manifest().path("scenario").asString();
@@ -53,8 +61,8 @@ class StoredPenaltyTest {
     void theFolderKeepsItsRankingAndIsRepeated(String study) throws IOException {
         String stored = SAMPLE.resolve("results-" + study).toString();
         assertEquals(
-                json(Files.readString(SAMPLE.resolve(study + ".json"))).at("/answer/values"),
-                json(egoist("compare", stored, "--format=json")).at("/answer/values"));
+                ranking(json(Files.readString(SAMPLE.resolve(study + ".json")))),
+                ranking(json(egoist("compare", stored, "--format=json"))));
         String verified = egoist("verify", stored, "--quiet");
         assertTrue(verified.lines().anyMatch(line -> line.startsWith("same: ")), verified);
     }
@@ -62,7 +70,10 @@ class StoredPenaltyTest {
     @Test
     void aNewRunHasTheSameRankingAndIsComparedWithoutThePenalty() throws IOException {
         JsonNode now = runAgain();
-        assertEquals(printedThen().at("/answer/values"), now.at("/answer/values"));
+        assertEquals(ranking(printedThen()), ranking(now));
+        assertEquals(List.of("best", "worse"), now.at("/answer/values").findValuesAsString("verdict"));
+        // SciPy's ttest_rel on the logarithms of the stored path costs.
+        assertEquals(0.005053007, now.at("/answer/values/1/p").asDouble(), 1e-8);
         assertEquals(
                 printedThen().path("summary").findValues("path_cost_mean"),
                 now.path("summary").findValues("cost_mean"));

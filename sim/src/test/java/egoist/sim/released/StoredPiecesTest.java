@@ -18,20 +18,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The results of version 0.5 (1feff4f7), with pieces, classes of messages and a stored comparison, remain usable. */
 @Tag("slow")
 class StoredPiecesTest {
+    private static final String TITLE = "Time until 90 % have a message";
+
     @TempDir
     private Path folder;
 
     @ParameterizedTest
-    @CsvSource({
-        "results-pieces, 'shortest time until 90 % have a message, 199 ms'",
-        "results-classes, 'shortest time until 90 % have a message, 138 ms'"
-    })
-    void resultsAnswerTheirQuestion(String name, String answer) throws IOException {
+    @CsvSource({"results-pieces, turbine, 199 +-40", "results-classes, vote, 138 +-88"})
+    void resultsAnswerTheirQuestion(String name, String winner, String mean) throws IOException {
         Path results = copy("1feff4f7/" + name, folder);
         String out = egoist("compare", results.toString());
-        assertTrue(out.replaceAll("\\s+", " ").contains(answer), out);
+        assertTrue(
+                out.startsWith(TITLE)
+                        && out.lines().anyMatch(row -> row.matches(winner + " +\\Q" + mean + "\\E .* best .*")),
+                out);
         egoist("report", results.toString());
-        assertTrue(Files.readString(results.resolve("report.html")).contains(answer));
+        String report = Files.readString(results.resolve("report.html"));
+        assertTrue(report.contains(TITLE) && report.contains(winner + " is best"));
         if (Effort.THOROUGH) {
             assertTrue(egoist("plot", results.toString(), "--format=svg").contains("plots/answer."));
         }
