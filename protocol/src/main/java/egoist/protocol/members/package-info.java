@@ -1,7 +1,7 @@
 /**
  * Runs the peer with a partial view on a real node. The simulator's own {@code PartialPeer} chooses the links. Beside
  * it, the node keeps a list of all members, which names, admission and durable messages need. Start reading at
- * {@link PartialNodePeer}. {@code protocol/docs/design/member-list.md} describes the protocol.
+ * {@link PartialNodePeer}. {@code protocol/docs/design/partial-views.md} describes the protocol.
  *
  * <p>The components, from the lowest layer up:
  *

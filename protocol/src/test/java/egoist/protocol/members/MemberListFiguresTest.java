@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Prints the figures of {@code protocol/docs/design/member-list.md}. */
+/** Prints the figures of {@code protocol/docs/design/partial-views.md}. */
 @Tag("experiment")
 class MemberListFiguresTest {
     private static final String BOUNDED = "bounded-best-response";
