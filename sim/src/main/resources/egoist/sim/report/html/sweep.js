@@ -29,7 +29,8 @@ class SweepMap {
 
   show() {
     if (!this.usable) return;
-    const best = data.answer?.settings.find(setting => setting.place === 0).at ?? {}, picks = [];
+    const settings = data.answer?.settings ?? [];
+    const best = (settings.find(setting => setting.best) ?? settings[0])?.at ?? {}, picks = [];
     let maps = data.maps.flatMap(map => [map, turned(map)]);
     // Each choice offers what the choices before it leave.
     const narrow = (name, label, valueOf, usual, textOf = valueOf) => {

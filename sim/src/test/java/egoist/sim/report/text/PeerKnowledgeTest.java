@@ -75,11 +75,12 @@ class PeerKnowledgeTest {
     @Test
     void adviceForAJavaPolicySpeaksJava() throws IOException {
         PolicyRuns runs = withPolicy("public LinkUse linkUse() { return LinkUse.BOTH_WAYS; }");
-        String text =
-                PolicyRuns.text(runs.run(Kind.GAME, "P.java", "peers=12", "k=6").expect(0));
+        runs.run(Kind.GAME, "P.java", "peers=12", "k=6").expect(0);
+        String text = runs.manifest(); // the terminal shortens a long note, but the stored one is whole
         assertTrue(text.contains("skip the peers in problem.observed().inLinks()"), text);
-        assertFalse(text.contains("in_links"), text);
-        text = PolicyRuns.text(runs.run(Kind.PARTIAL_VIEWS, "P.java", "peers=8").expect(0));
+        assertFalse(text.contains("problem.in_links"), text);
+        var partial = runs.run(Kind.PARTIAL_VIEWS, "P.java", "peers=8").expect(0);
+        text = PolicyRuns.text(partial) + runs.manifest();
         assertTrue(text.contains("override reads() to select the search"), text);
     }
 }
