@@ -107,7 +107,7 @@ class WhatIfCommandTest {
                 .out();
 
         assertTrue(answer.lines().anyMatch(row -> row.matches("today +24 .*")), answer);
-        assertTrue(answer.contains("in mode protocol") && answer.contains("bitcoin (running)"), answer);
+        assertTrue(answer.contains("seeds, mode protocol") && answer.contains("bitcoin (running)"), answer);
         assertTrue(answer.contains("egoist node deploy") && !answer.contains("balanced-best-response"), answer);
     }
 
