@@ -63,6 +63,14 @@ class PolicyInputsTest {
     /** @return the inputs that were checked */
     private Set<String> check(String kind, boolean bothWays, boolean lean, int speedUp, boolean timed, String settings)
             throws IOException {
+        return compare(run(kind, bothWays, lean, speedUp, settings), kind, speedUp, timed);
+    }
+
+    private String log() {
+        return "log: '" + folder.resolve("told.log") + "'";
+    }
+
+    private Study run(String kind, boolean bothWays, boolean lean, int speedUp, String settings) throws IOException {
         Path resources = Path.of("src/test/resources/inputs");
         Files.copy(resources.resolve("truth.py"), folder.resolve("truth.py"));
         Files.writeString(
@@ -71,9 +79,8 @@ class PolicyInputsTest {
                         .replace("TALKS = False", talks ? "TALKS = True" : "TALKS = False")
                         .replace("on_letter", talks ? "receive" : "on_letter")
                         .replace("both_ways = False", "both_ways = " + (bothWays ? "True" : "False")));
-        String log = "log: '" + folder.resolve("told.log") + "'";
         String probe =
-                "{policy: probe.py, " + log + ", lean: " + lean + ", live: " + kind.equals("live") + ", most-links: ";
+                "{policy: probe.py, " + log() + ", lean: " + lean + ", live: " + kind.equals("live") + ", most-links: ";
         Study study = Study.in(
                 folder,
                 settings
@@ -89,6 +96,11 @@ class PolicyInputsTest {
                                 "groups: {hubs: {count: 1, weight: 3, k: " + (kind.equals("live") ? 4 : 12)
                                         + ", policy: " + probe + "40}}}"));
         study.run(0, "--allow-programs", "-j", "1");
+        return study;
+    }
+
+    /** @return the inputs that were checked */
+    private Set<String> compare(Study study, String kind, int speedUp, boolean timed) throws IOException {
         assertHistoryEndsInTheWirings(study);
         Path deliveries = study.results().resolve("deliveries.csv.gz");
         String raw = Files.exists(deliveries)
@@ -102,7 +114,7 @@ class PolicyInputsTest {
                 "--format",
                 "csv",
                 "--set",
-                "measures={measure: '" + folder.resolve("truth.py") + "', " + log + ", kind: "
+                "measures={measure: '" + folder.resolve("truth.py") + "', " + log() + ", kind: "
                         + kind.replace("pinged", "full") + ", speed_up: " + speedUp + ", link_ping: "
                         + (kind.matches("pinged|live") ? 1 : 0) + ", timed: " + timed + ", raw: '" + raw + "'}");
 
@@ -181,13 +193,19 @@ class PolicyInputsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Timeout(300)
+    @Timeout(600)
     @Tag("scripts")
     void onRealNodesAsFarAsNoTimeMatters(boolean talking) throws IOException {
         talks = talking;
-        String settings = "mode: live\npeers: 5\njoin-over: 0s\nwarmup: 0s\nsample: 10s\nduration: 40s\n";
+        String settings = "mode: live\npeers: 5\njoin-over: 0s\nwarmup: 0s\nsample: 10s\nduration: %ds\n";
+        Study study = run("live", true, false, 10, settings.formatted(40));
+        // That run takes four real seconds, in which a busy machine may not complete a single handshake.
+        for (int seconds = 160; study.rows("wirings.csv").isEmpty(); seconds *= 2) {
+            folder = Files.createDirectory(folder.resolve("longer"));
+            study = run("live", true, false, 10, settings.formatted(seconds));
+        }
         // Whether a decision falls into the short run depends on the machine, but each request for a link is screened.
-        Set<String> checked = check("live", true, false, 10, false, settings);
+        Set<String> checked = compare(study, "live", 10, false);
         assertTrue(
                 checked.containsAll(Set.of("keys", "time", "in_links", "link_ages", "known_for")), checked::toString);
         Study.egoist(0, "verify", folder.resolve("results").toString(), "--quiet", "--allow-programs");
