@@ -53,15 +53,14 @@ final class SpeedUpChecks {
 
     private void timeout(long ping, long timeout) {
         if (timeout <= ping && speedUp.shorten(ping) < timeout) {
+            boolean shrinks =
+                    scenario.section("protocol").origin("ping-timeout").isDefault();
+            long least = shrinks ? FittedDefaults.MIN_PING_TIMEOUT : timeout;
             refuse(
-                    "'protocol.ping' would be " + text(speedUp.shorten(ping))
-                            + ", which is shorter than 'protocol.ping-timeout', " + Durations.text(timeout),
-                    ping
-                            / (scenario.section("protocol")
-                                            .origin("ping-timeout")
-                                            .isDefault()
-                                    ? FittedDefaults.MIN_PING_TIMEOUT
-                                    : timeout),
+                    "'protocol.ping' would be " + text(speedUp.shorten(ping)) + ", which is shorter than "
+                            + (shrinks ? "the least default of " : "") + "'protocol.ping-timeout', "
+                            + Durations.text(least),
+                    ping / least,
                     "set 'protocol.ping-timeout' to at most " + text(speedUp.shorten(ping))
                             + " and above the longest round trip");
         }
