@@ -7,8 +7,10 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.KClosest;
+import egoist.protocol.policy.LandmarkDistances;
 import egoist.protocol.policy.LinkFacts;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Observations;
 import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
@@ -98,8 +100,30 @@ public final class PolicyCheck {
                         new ProblemBuilder(problem.self(), problem.degree(), problem.algebra(), problem.members())
                                 .costs(problem.overlay(), problem.linkCosts())
                                 .build(first, problem.seed() + 1, memory));
+        decideBeforeReports(policy, problem);
         decideAfterCrash(policy, problem, first, memory); // last, so that no other failure is blamed on the crash
         return second;
+    }
+
+    /** Asks for the first links of a run, when no landmark is known and no other member has reported its uptime. */
+    private static void decideBeforeReports(WiringPolicy policy, WiringProblem problem) {
+        if (!policy.reads(problem.degree()).hasAny(Reads.Input.LANDMARKS, Reads.Input.UPTIME)) {
+            return;
+        }
+        LinkFacts.Member[] members = Arrays.stream(problem.members())
+                .mapToObj(
+                        peer -> new LinkFacts.Member(peer, peer, 0, peer == problem.self() ? 0 : LinkFacts.UNREPORTED))
+                .toArray(LinkFacts.Member[]::new);
+        Observations observed = Observations.of(Memory.NONE)
+                .withFacts(new LinkFacts(0, 0, new LinkFacts.Partner[0], members))
+                .withLandmarks(LandmarkDistances.NONE);
+        try {
+            policy.choose(new ProblemBuilder(problem.self(), problem.degree(), problem.algebra(), problem.members())
+                    .costs(new Overlay(problem.overlay().peers(), 1), problem.linkCosts())
+                    .build(Wiring.EMPTY, problem.seed() + 3, observed));
+        } catch (InvalidProgramException e) {
+            throw new InvalidProgramException("before any landmark or uptime is known, " + e.getMessage());
+        }
     }
 
     /** Asks for a decision after a neighbour has stopped answering. It is still a member with links, but no candidate. */
