@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.sim.Programs;
 import egoist.sim.cli.PolicyRuns;
 import egoist.sim.cli.PolicyRuns.Kind;
+import egoist.sim.cli.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The input {@code landmarks} in every kind of simulation, and the examples that read it. */
 @Tag("slow")
@@ -155,6 +157,38 @@ class LandmarksInputTest {
                 free > 1_500 && free > 1.2 * runs.summary("few", "control_bits_per_s"),
                 runs.rows("summary.csv")::toString);
         assertEquals(1_200, runs.summary("limited", "control_bits_per_s"), 100);
+    }
+
+    @Test
+    void aBudgetThatLeavesNoRoomForSearchesIsNoted() throws IOException {
+        String policies = example("Landmarks.java", "starved, budget-kbps: 0.7") + ", "
+                + example("Landmarks.java", "fed, budget-kbps: 2");
+        String said =
+                PolicyRuns.text(runs.run(Kind.PARTIAL_VIEWS, policies, "peers=60", "k=6", "warmup=10m", "duration=20m")
+                        .expect(0));
+        assertEquals(0, runs.summary("starved", "links_changed_per_epoch"));
+        assertTrue(said.contains("note: starved could hardly search for links"), said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"min(problem.landmarks[peer])", "int(problem.uptime[peer])"})
+    void checkTriesTheValuesOfAFirstDecision(String key) throws IOException {
+        Programs.assumeInstalled("python3");
+        runs.write("early.py", """
+            reads = {"sample": 12, "landmarks": 8, "uptime": True}
+            def choose(problem):
+                return sorted(problem.candidates, key=lambda peer: %s)[:problem.k]
+            """.formatted(key));
+        String said = PolicyRuns.text(
+                Run.egoist("check", folder.resolve("early.py").toString()).expect(2));
+        assertTrue(said.contains("before any landmark or uptime is known") && said.contains("ValueError"), said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Landmarks.java", "landmarks.py"})
+    void theExamplesPassTheCheck(String file) {
+        Programs.assumeInstalled("python3");
+        Run.egoist("check", EXAMPLES.resolve(file).toString()).expect(0);
     }
 
     private String example(String file, String label) throws IOException {
