@@ -98,8 +98,9 @@ final class EventDispatcher implements EventSink {
                     .filter(text -> !known.contains(text))
                     .forEach(text -> happened(NodeEvent.Kind.WARNING, "", "duplicate-name", text));
         }
-        each(now.alive(), before.alive(), NodeEvent.Kind.MEMBER_JOINED);
-        each(before.alive(), now.alive(), NodeEvent.Kind.MEMBER_GONE);
+        without(now.alive(), before.alive()).forEach(id -> happened(NodeEvent.Kind.MEMBER_JOINED, id, "", ""));
+        without(before.alive(), now.alive())
+                .forEach(id -> happened(NodeEvent.Kind.MEMBER_GONE, id, whyGone(id, now), ""));
         links.between(before, now).forEach(this::happened);
         if (now.peer().counts().rewirings() > before.peer().counts().rewirings()) {
             happened(
@@ -128,10 +129,19 @@ final class EventDispatcher implements EventSink {
         }
     }
 
-    private void each(Set<String> these, Set<String> butNot, NodeEvent.Kind kind) {
+    private static Set<String> without(Set<String> these, Set<String> butNot) {
         Set<String> difference = new TreeSet<>(these);
         difference.removeAll(butNot);
-        difference.forEach(peer -> happened(kind, peer, "", ""));
+        return difference;
+    }
+
+    private static String whyGone(String id, NodeSnapshot now) {
+        if (now.isLeaving(id)) {
+            return "departure";
+        }
+        boolean denied =
+                now.members().stream().anyMatch(one -> one.id().equals(id) && one.state() == Member.State.DENIED);
+        return denied ? "denied" : "timeout";
     }
 
     void peerFailed(RuntimeException e) {

@@ -10,6 +10,7 @@ import egoist.node.view.Rollout;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -19,6 +20,9 @@ import tools.jackson.databind.node.ObjectNode;
  * Collects the data for the chart on a node's web page, which shows the mean cost of the overlay's paths over time. The
  * chart also marks each crash of a member, and each time that {@code egoist node deploy} changed the members' neighbour
  * selection policy.
+ *
+ * <p>A deployment is judged once, when it has settled, and only if the members are still those that it found. A mean over
+ * other members would credit it with the effect of a crash or a join.
  *
  * <p>Each sample requires the best paths between all pairs of members, which is expensive. Samples are therefore less
  * frequent while no browser shows the page. An overlay with more than 50 members is sampled only while a browser shows
@@ -33,6 +37,9 @@ final class CostHistory {
 
     /** A browser may run the timers of a hidden tab only once a minute. */
     private static final long WATCH_MILLIS = 90_000;
+
+    /** A node gets a deployment late if it joins or is cut off. It then sees members appear at about the same time. */
+    private static final long QUIET_BEFORE_MILLIS = 5_000;
 
     private final NodeView view;
 
@@ -51,6 +58,10 @@ final class CostHistory {
     private long completeMillis = Long.MAX_VALUE;
 
     private Set<String> alive = Set.of();
+    private Set<String> running = Set.of();
+    private long membersChangedMillis;
+    private boolean sameMembers;
+    private OptionalLong costAfter = OptionalLong.empty();
 
     CostHistory(NodeView view) {
         this.view = view;
@@ -64,6 +75,7 @@ final class CostHistory {
             clear();
             sampledMillis = 0;
         }
+        compareMembers(overlay, nowMillis);
         markDeployment(nowMillis);
         markCrashes(nowMillis);
         boolean watched = Math.abs(nowMillis - askedMillis) < WATCH_MILLIS;
@@ -78,6 +90,15 @@ final class CostHistory {
         }
     }
 
+    private void compareMembers(OverlaySnapshot overlay, long nowMillis) {
+        Set<String> now = DeploymentPage.running(overlay);
+        if (!running.isEmpty() && !running.equals(now)) {
+            membersChangedMillis = nowMillis;
+            sameMembers = false;
+        }
+        running = now;
+    }
+
     /** Tells how far the latest deployment is. Until it has settled, the cost is that of a mix of old and new links. */
     private void addProgress(ObjectNode sample, OverlaySnapshot overlay, long nowMillis) {
         if (deployed == 0) {
@@ -85,10 +106,18 @@ final class CostHistory {
         }
         DeploymentPage.Progress progress = DeploymentPage.progress(view.rollout(), deployed, overlay);
         completeMillis = progress.waiting() > 0 ? Long.MAX_VALUE : Math.min(completeMillis, nowMillis);
-        sample.putObject("deployment")
+        boolean settled = nowMillis - completeMillis >= Rollout.SETTLING.toMillis();
+        boolean hasAllPaths =
+                sample.has("meanCost") && sample.path("missingPaths").asLong() == 0;
+        if (costAfter.isEmpty() && settled && sameMembers && hasAllPaths) {
+            costAfter = OptionalLong.of(sample.path("meanCost").asLong());
+        }
+        ObjectNode state = sample.putObject("deployment")
                 .put("running", progress.running())
                 .put("switched", progress.switched())
-                .put("settled", nowMillis - completeMillis >= Rollout.SETTLING.toMillis());
+                .put("settled", settled)
+                .put("sameMembers", sameMembers);
+        costAfter.ifPresent(cost -> state.put("costAfter", cost));
     }
 
     private void markDeployment(long nowMillis) {
@@ -96,9 +125,11 @@ final class CostHistory {
         if (latest != null && latest.number() != deployed) {
             deployed = latest.number();
             completeMillis = Long.MAX_VALUE;
-            String text =
-                    latest.links().policy().yaml() + ", k " + latest.links().degree();
-            ObjectNode mark = at(nowMillis).put("kind", "deployment").put("text", text);
+            sameMembers = Math.abs(nowMillis - membersChangedMillis) > QUIET_BEFORE_MILLIS;
+            costAfter = OptionalLong.empty();
+            ObjectNode mark = at(nowMillis)
+                    .put("kind", "deployment")
+                    .put("text", latest.links().words());
             latest.costBefore().ifPresent(cost -> mark.put("costBefore", cost));
             addMark(mark);
         }

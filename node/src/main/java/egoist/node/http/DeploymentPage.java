@@ -73,6 +73,13 @@ final class DeploymentPage {
                 .toArray();
     }
 
+    /** Returns the ids of the members among which {@link #cost} takes its mean. */
+    static Set<String> running(OverlaySnapshot overlay) {
+        return IntStream.of(present(overlay))
+                .mapToObj(at -> overlay.vertices().get(at).id())
+                .collect(Collectors.toSet());
+    }
+
     private static boolean isDraining(OverlaySnapshot overlay, Member member) {
         int at = overlay.position(member.id());
         return at >= 0 && overlay.vertices().get(at).draining();

@@ -73,6 +73,11 @@ public record LinkSettings(
         return bothWays ? "both-ways" : "one-way";
     }
 
+    /** Returns the policy and k for a sentence, such as {@code k-closest with k = 5}. */
+    public String words() {
+        return policy.words() + " with k = " + degree;
+    }
+
     /** Returns a text such as {@code k-closest on delay, k 5, links one-way}. */
     public String text() {
         return policy.yaml() + " on " + metric + ", k " + degree + ", links " + direction(bothWays);

@@ -127,6 +127,15 @@ public record PolicyEntry(String name, Map<String, Object> options) {
                 : value.toString();
     }
 
+    /** Returns the entry for a sentence, such as {@code best-response (links both-ways)}. */
+    public String words() {
+        return options.isEmpty()
+                ? yaml(name)
+                : options.entrySet().stream()
+                        .map(option -> yaml(option.getKey()) + " " + yaml(option.getValue()))
+                        .collect(Collectors.joining(", ", yaml(name) + " (", ")"));
+    }
+
     /** Returns the entry as one line of YAML. */
     public String yaml() {
         return options.isEmpty()

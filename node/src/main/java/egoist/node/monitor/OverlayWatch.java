@@ -106,7 +106,7 @@ public final class OverlayWatch implements NodeListener {
         now.forEach((id, links) -> {
             LinkSettings before = policies.getOrDefault(id, links);
             if (!before.policy().equals(links.policy()) || before.degree() != links.degree()) {
-                String text = name(id) + " now runs " + links.policy().yaml() + ", k " + links.degree();
+                String text = name(id) + " now runs " + links.words();
                 feed.add(Instant.now(), "policy", id, name(id), text);
             }
         });

@@ -36,21 +36,23 @@ window.CostChart = (() => {
       + (settled ? ", and the others keep their settings" : switched === running ? ", and their links are settling" : "");
   }
 
-  /**
-   * The latest cost, and its change since the latest deployment. A mean over only some paths compares with nothing, and
-   * neither does one over old and new links.
-   */
+  /** The effect of a deployment, which the node measures once. It is empty until the new links have settled. */
+  function verdict(now, mark, text) {
+    if (!mark?.costBefore || now.at < mark.at) return "";
+    const before = mark.costBefore, { costAfter, sameMembers } = now.deployment;
+    if (costAfter === undefined) return sameMembers ? "" : "; the last deployment cannot be judged, because members came or went";
+    const change = 100 * (costAfter - before) / before;
+    return `; the last deployment changed it from ${text(before)} to ${text(costAfter)} (${change < 0 ? "−" : "+"}${Math.abs(change).toFixed(1)} %)`;
+  }
+
+  /** The latest cost, and the effect of the latest deployment. */
   function summary({ unit, samples, marks }) {
     const text = cost => `${(cost / 1000).toFixed(1)} ${UNITS[unit] ?? ""}`.trim();
     const now = samples.at(-1);
     if (!now) return "not measured yet";
     if (now.meanCost === undefined) return now.missingPaths === undefined ? "unknown, because members use different metrics" : "no paths yet";
-    const mark = marks.findLast(one => one.kind === "deployment"), before = mark?.costBefore;
-    if (now.missingPaths > 0) return `${text(now.meanCost)}; missing paths: ${now.missingPaths}${progress(now, mark)}`;
-    if (!before || now.at < mark.at || !now.deployment.settled) return text(now.meanCost) + progress(now, mark);
-    const change = 100 * (now.meanCost - before) / before;
-    return `${text(now.meanCost)}, from ${text(before)} before the last deployment (${change < 0 ? "−" : "+"}${Math.abs(change).toFixed(1)} %)`
-      + progress(now, mark);
+    const mark = marks.findLast(one => one.kind === "deployment");
+    return text(now.meanCost) + (now.missingPaths > 0 ? `; missing paths: ${now.missingPaths}` : "") + verdict(now, mark, text) + progress(now, mark);
   }
 
   function drawMarks(svg, marks, x, width, bottom) {

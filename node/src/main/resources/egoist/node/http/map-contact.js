@@ -6,6 +6,8 @@ window.Contact = (() => {
   const TIMEOUT_MS = 8000;
   /** Data also grow old without a failed request, while the browser's machine sleeps. */
   const MAX_AGE_MS = 14000;
+  /** The machine of a node that has ended refuses a connection at once, or within 2 s on Windows. */
+  const REFUSAL_MS = 4000;
   const element = id => document.getElementById(id);
 
   let answeredAt = null;
@@ -13,8 +15,10 @@ window.Contact = (() => {
   let nodeAheadMs = 0;
 
   async function request(path) {
+    const began = performance.now();
     // A relative URL would inherit a proxy's login from the page's address, and fetch refuses such URLs.
-    return fetch(new URL(path, location.origin + location.pathname), { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MS) });
+    return fetch(new URL(path, location.origin + location.pathname), { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MS) })
+      .catch(error => Promise.reject(Object.assign(error, { refused: performance.now() - began < REFUSAL_MS })));
   }
 
   async function ask(path) {
@@ -61,6 +65,9 @@ window.Contact = (() => {
     show();
   }
 
+  /** Tells from the error of a request whether the node has ended or hangs. */
+  const silence = error => error.refused ? "this node has stopped, or cannot be reached" : "this node does not answer";
+
   setInterval(show, 1000);
-  return { ask, msSince, illness, answered, failed };
+  return { ask, msSince, illness, answered, failed, silence };
 })();

@@ -39,7 +39,12 @@ window.Dom = (() => {
   /** Makes the children of an element equal to the given nodes and texts, and reuses those that it has. */
   function update(parent, ...children) {
     const shown = keyed([...parent.childNodes]), fresh = keyed(children.map(child => child instanceof Node ? child : new Text(child)));
-    for (const [key, node] of shown) if (!fresh.has(key)) node.remove();
+    for (const [key, node] of shown) {
+      if (fresh.has(key)) continue;
+      // Otherwise the keyboard would start again at the top of the page.
+      if (node.contains(document.activeElement)) parent.closest("[tabindex]")?.focus({ preventScroll: true });
+      node.remove();
+    }
     // A node that is moved loses the selection and the focus, so the others move around the one that has them.
     const selection = getSelection(), held = selection.isCollapsed ? document.activeElement : selection.anchorNode;
     let next = parent.firstChild;

@@ -12,7 +12,7 @@ window.EventList = (() => {
     "left": () => "this node left the overlay",
     "rewired": () => "this node changed its links",
     "member-joined": other => other + " joined",
-    "member-gone": other => other + " left or stopped answering",
+    "member-gone": (other, reason) => `${other} ${GONE[reason] ?? "is gone"}`,
     "link-opened": other => "this node opened a link to " + other,
     "link-closed": other => `the link to ${other} was closed`,
     "link-lost": other => `the link to ${other} was lost`,
@@ -23,6 +23,11 @@ window.EventList = (() => {
     "connect-failed": other => "this node could not connect to " + other,
     "resolved": () => "a problem has passed",
   };
+
+  const GONE = { "departure": "left the overlay", "timeout": "stopped answering", "denied": "is no longer admitted" };
+
+  /** An unexpected error names Java's classes and methods. They stay in the event's tooltip. */
+  const JAVA_ERROR = /\b([a-z]\w*\.)+[A-Z][\w$]*(Exception|Error)\b.*/s;
 
   /** Why a link changed, as far as the node knows. */
   const CAUSES = {
@@ -37,8 +42,8 @@ window.EventList = (() => {
 
   function sentence({ kind, reason, detail, text }, about) {
     if (!(kind in WORDS)) return detail ? (about && about + ": ") + detail : text;
-    const why = detail ?? CAUSES[reason];
-    return WORDS[kind](about) + (why ? ": " + why : "");
+    const why = detail ?? (kind === "member-gone" ? "" : CAUSES[reason]);
+    return WORDS[kind](about, reason) + (why ? ": " + why : "");
   }
 
   /** Adds an event. A problem that repeats replaces its earlier line, and is counted. */
@@ -48,8 +53,9 @@ window.EventList = (() => {
     const about = event.kind === "rejected" ? event.name.replace(/:\d+$/, "") : event.name;
     const item = Object.assign(document.createElement("li"), { className: event.kind, title: event.text });
     const clock = new Date(event.at).toLocaleTimeString([], { hourCycle: "h23" });
-    item.append(Object.assign(document.createElement("time"), { dateTime: event.at, textContent: clock }), " " + sentence(event, about));
-    if (PROBLEMS.includes(event.kind)) {
+    const words = sentence(event, about).replace(JAVA_ERROR, "an unexpected error occurred, which the node's log describes");
+    item.append(Object.assign(document.createElement("time"), { dateTime: event.at, textContent: clock }), " " + words);
+    if (PROBLEMS.includes(event.kind) && event.reason !== "departure") {
       item.classList.add("problem");
       item.dataset.group = [event.kind, event.reason, about, event.kind === "warning" || !about ? event.detail : ""].join("\n");
       const before = [...list.children].find(other => other.dataset.group === item.dataset.group);

@@ -39,7 +39,13 @@ window.SortedTable = (id, usualOrder) => {
     Choices.set(id + "-order", ((clicked === column ? sign > 0 : clicked.number) ? "-" : "") + clicked.key);
     draw();
   });
-  box.open = Choices.get(id) === "open";
+  function followAddress() {
+    box.open = Choices.get(id) === "open";
+    draw();
+  }
+
+  followAddress();
+  addEventListener("hashchange", followAddress);
   box.addEventListener("toggle", () => {
     Choices.set(id, box.open && "open");
     draw();

@@ -25,6 +25,7 @@
   let rates = []; // { from, to, bytesPerSecond }
   let places = new Map();
   let members = new Map(); // as /v1/members gives them
+  let pathCosts = new Map(); // from this node to each member, over the links
   let lost = [];
   let picked = null;
   let pickedEnd = null; // the other end, if a link of the picked node is picked
@@ -44,6 +45,7 @@
   const cost = value => Traffic.cost(value, graph.unit);
   const labelledCost = value => cost(value) + (graph.unit === "us" && value !== undefined ? " one way" : "");
   const costHeading = () => graph.unit === "us" ? "delay, one way" : "cost";
+  const oneWay = () => graph.unit === "us" ? ", one way" : "";
 
   /** The name of a node, with its state unless it is alive. */
   function name(id) {
@@ -209,10 +211,7 @@
     element("empty").textContent = "No links are known yet.";
     element("empty").hidden = graph.links.length > 0;
     svg.setAttribute("aria-label", `Overlay of ${graph.nodes.length} nodes and ${merged(graph.links).length} links`);
-    if (focused) {
-      const again = [...dots.children].find(dot => dot.dataset.id === focused);
-      if (again) again.focus({ preventScroll: true });
-    }
+    if (focused) ([...dots.children].find(dot => dot.dataset.id === focused) ?? svg).focus({ preventScroll: true });
   }
 
   /** Draws the chosen path as a broad band beneath its links. A two-way link may be drawn from its other end. */
@@ -390,7 +389,7 @@
       node.address && paragraph("address", node.address),
       paragraph("reach", reachText(node)),
       ...!node.alive ? [] : [
-        node.rttMicros !== undefined && paragraph("ping", "latest ping from this node: " + Traffic.roundTrip(node.rttMicros)),
+        node.rttMicros !== undefined && paragraph("ping", "latest direct ping from this node: " + Traffic.roundTrip(node.rttMicros)),
         ...ways.map(way => paragraph(way.to.id, (node.self ? "to " + way.to.name + ", " : "") + wayText(way))),
         arrivalText(node.id) && paragraph("message", arrivalText(node.id)),
       ],
@@ -430,13 +429,14 @@
 
   function tables(nodes, links) {
     const measured = (key, heading, value, unit) => ({ key, heading, number: true, value: node => node.alive && !node.self ? value(node) : undefined,
-      cell: node => node.alive && !node.self ? Traffic.cost(value(node), unit) : "–" });
+      cell: node => node.alive && !node.self && value(node) !== undefined ? Traffic.cost(value(node), unit) : "–" });
     showMembers([
       { key: "name", heading: "member", value: node => node.name, cell: node => nodeButton(node.id, node.name) },
       { key: "state", heading: "state", value: node => node.self ? "this node" : stateOf(node) + (node.hidden ? ", behind a NAT or firewall" : "") },
       { key: "links", heading: "links", number: true, value: node => node.links },
-      measured("cost", costHeading() + ", from this node", node => members.get(node.id)?.cost, graph.unit),
-      measured("ping", "latest ping, round trip", node => node.rttMicros, "us"),
+      measured("path", "path from this node" + oneWay(), node => pathCosts.get(node.id), graph.unit),
+      measured("cost", "direct from this node" + oneWay(), node => members.get(node.id)?.cost, graph.unit),
+      measured("ping", "latest direct ping, round trip", node => node.rttMicros, "us"),
     ], nodes);
     showLinks([
       ...["from", "to"].map(end => ({ key: end, heading: end, value: link => name(link[end]), cell: link => nodeButton(link[end]) })),
@@ -462,14 +462,16 @@
   function figures(status) {
     fill("figures", ...[
       ["members", status.members], ["unreachable", status.cost.unreachable ?? "?"],
-      ["mean path from this node", labelledCost(status.cost.meanPath)], ["mean direct connection", labelledCost(status.cost.meanDirect)],
+      ["mean path from this node", labelledCost(status.cost.meanPath)],
+      // With a partial view, the node has measured only some members, mostly near ones.
+      status.view === "partial" ? ["view", "partial"] : ["mean direct connection", labelledCost(status.cost.meanDirect)],
       status.bothWays ? ["neighbours", linksOf(status.id).partners.length] : ["links out / in", status.outLinks + " / " + status.inLinks],
       ["streams", streams.streams.length + streams.flows.length],
       ["published / received", status.messages.published.toLocaleString("en") + " / " + status.messages.received.toLocaleString("en")],
     ].map(tile));
     fill("self", status.name);
     fill("overlay", "in overlay " + status.overlay);
-    fill("seenBy", [status.id.slice(0, 8), status.advertise, status.policy + ", k " + status.k, "changes of links: " + status.counts.rewirings].join(" · "));
+    fill("seenBy", [status.id.slice(0, 8), status.advertise, status.policy + " with k = " + status.k, "changes of links: " + status.counts.rewirings].join(" · "));
     document.title = `${status.name} in ${status.overlay} - Egoist`;
   }
 
@@ -482,7 +484,8 @@
 
   /* --- data --- */
 
-  function show([fresh, status, listed, carried, messages]) {
+  function show(fresh, [status, listed, { routes }, carried, messages]) {
+    pathCosts = new Map(routes.map(route => [route.to.id, route.cost]));
     streams = carried;
     lost = status.lost;
     members = new Map(listed.members.map(member => [member.id, member]));
@@ -517,16 +520,17 @@
     if (asking) return soon();
     asking = true;
     try {
-      const pages = ["graph", "status", "members", "streams", "topics"].map(page => Contact.ask("v1/" + page));
+      const fresh = await Contact.ask("v1/graph"); // first, because with a partial view it fetches what the others describe
+      const pages = ["status", "members", "routes", "streams", "topics"].map(page => Contact.ask("v1/" + page));
       const [illness, ...documents] = await Promise.all([Contact.illness(), ...pages]);
-      const status = show(documents);
+      const status = show(fresh, documents);
       if (illness) Contact.failed(illness);
       else Contact.answered(status);
       await ChosenPath.refresh(name);
       draw();
       document.documentElement.dataset.ready = "true";
-    } catch {
-      Contact.failed("this node does not answer");
+    } catch (error) {
+      Contact.failed(Contact.silence(error));
     } finally {
       asking = false;
     }
@@ -569,6 +573,9 @@
   ChosenPath.onChange(() => ChosenPath.refresh(name).then(draw));
   addEventListener("click", ({ target }) => {
     if (target.dataset.node) pick(target.dataset.node, target.dataset.end);
+  });
+  addEventListener("keydown", ({ key }) => {
+    if (key === "Escape") pick(null);
   });
   addEventListener("hashchange", soon);
   addEventListener("resize", draw);

@@ -63,7 +63,7 @@ class DevOverlayTest {
             awaitPolicy(api, "k-closest");
             Await.until(
                     "the event",
-                    () -> CommandRun.of("events", api).out().contains("n1 now runs k-closest, k 2"),
+                    () -> CommandRun.of("events", api).out().contains("n1 now runs k-closest with k = 2"),
                     () -> CommandRun.of("events", api));
 
             Path real = Files.writeString(here.resolve("node.yaml"), "name: real\n");

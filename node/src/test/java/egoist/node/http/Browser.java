@@ -177,6 +177,13 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
         }
     }
 
+    /** Presses Enter. A button reacts to the key's character, which {@link #press} does not send. */
+    void enter() throws Exception {
+        command(
+                "Input.dispatchKeyEvent",
+                "{\"type\":\"keyDown\",\"key\":\"Enter\",\"text\":\"\\r\",\"windowsVirtualKeyCode\":13}");
+    }
+
     /** Taps beside the middle of an element, after scrolling to it. */
     void tap(String selector, int offPixels) throws Exception {
         JsonNode point = value("""

@@ -1,6 +1,8 @@
 package egoist.node.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.monitor.SnapshotCache;
 import egoist.node.view.FakeNode;
@@ -8,9 +10,12 @@ import egoist.node.view.Member;
 import egoist.node.wire.DeploymentState.Stage;
 import egoist.protocol.PeerRecipe;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 class CostHistoryTest {
@@ -63,7 +68,7 @@ class CostHistoryTest {
         node.state(4, Member.State.LEFT);
         pass(5);
         history.clearUnlessMarked();
-        assertEquals(List.of("deployment best-response, k 4", "crash n3"), marks());
+        assertEquals(List.of("deployment best-response with k = 4", "crash n3"), marks());
         assertEquals(1, samples().size());
     }
 
@@ -91,6 +96,55 @@ class CostHistoryTest {
         node.deploy(3, PeerRecipe.bestResponse(2), 5);
         IntStream.range(0, 5).forEach(member -> node.report(member, 3, Stage.SWITCHED));
         assertEquals("5 of 5 false", progress(2), "each deployment needs its own time");
+    }
+
+    private void deployToAll(long number) {
+        node.deploy(number, PeerRecipe.bestResponse(4), 5);
+        IntStream.range(0, 6).forEach(member -> node.report(member, number, Stage.SWITCHED));
+    }
+
+    private JsonNode latestAfter(int seconds) {
+        samples();
+        pass(seconds);
+        return samples().path(samples().size() - 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void nothingThatHappensLaterChangesTheVerdict(long seed) {
+        deployToAll(1);
+        assertFalse(latestAfter(2).path("deployment").has("costAfter"), "it has not settled");
+        JsonNode cost = latestAfter(10).required("meanCost");
+        Random random = new Random(seed);
+        for (int step = 0; step < 20; step++) {
+            int member = 1 + random.nextInt(5);
+            node.state(member, Member.State.values()[random.nextInt(Member.State.values().length)]);
+            node.wire(member, List.of((member + 1) % 6), 1_000 + random.nextInt(50_000));
+            assertEquals(cost, latestAfter(3).path("deployment").path("costAfter"));
+        }
+    }
+
+    /** The member goes that many seconds after the deployment has arrived. */
+    @ParameterizedTest
+    @ValueSource(ints = {-2, 0, 2})
+    void aDeploymentAmongChangingMembersIsNotJudged(int second) {
+        latestAfter(10);
+        for (int at = -2; at <= 2; at++) {
+            if (at == 0) {
+                deployToAll(1);
+            }
+            if (at == second) {
+                node.state(3, Member.State.FAILED);
+            }
+            pass(1);
+        }
+        JsonNode latest = latestAfter(20);
+        assertEquals(0, latest.required("missingPaths").asInt());
+        assertFalse(latest.path("deployment").has("costAfter"));
+        assertFalse(latest.path("deployment").required("sameMembers").asBoolean());
+
+        deployToAll(2);
+        assertTrue(latestAfter(10).path("deployment").has("costAfter"), "the next one has its own members");
     }
 
     @Test

@@ -15,6 +15,7 @@ import egoist.protocol.PeerRecipe;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -254,6 +255,75 @@ class MapControlsTest {
     }
 
     @Test
+    void aPastedAddressShowsWhatANewTabWould() throws Exception {
+        String view = """
+                [...document.querySelectorAll('details')].map(box => box.open && box.querySelector('table').textContent)
+                  .concat(['detail', 'pathText'].map(id => document.getElementById(id).textContent)).join()""";
+        List<String> addresses = List.of(
+                "#members=open&members-order=-name&node=n3&link-to=n4",
+                "#members=open&members-order=name&links=open&from=n2&to=n6",
+                "#node=n1");
+        List<String> expected = new ArrayList<>();
+        for (String address : addresses) {
+            open(address, 1280);
+            expected.add(browser.value(view).toString());
+        }
+        for (int i = 0; i < addresses.size(); i++) {
+            browser.value("location.hash = '" + addresses.get(i) + "'");
+            browser.await(view + " === " + expected.get(i));
+        }
+    }
+
+    @Test
+    void theFocusStaysWhereItsButtonWasAndEscapeClearsTheChoice() throws Exception {
+        String inside = "document.getElementById('%s').contains(document.activeElement)";
+        open("#node=n3&links=open", 1280);
+        browser.value("document.querySelector('#detail [data-end]').focus()");
+        browser.enter();
+        browser.await("document.getElementById('detailTitle').textContent === 'Link'");
+        assertTrue(browser.value(inside.formatted("detail")).asBoolean());
+        browser.press("Escape", 27);
+        browser.await("location.hash === '#links=open'");
+        assertEquals(0, count("#map .picked.node"));
+        assertTrue(browser.value(inside.formatted("detail")).asBoolean());
+
+        String row = "document.querySelector('#links [data-key=\"%s %s\"] button')"
+                .formatted(FakeNode.id(3), FakeNode.id(4));
+        browser.value(row + ".focus()");
+        node.wire(3, List.of(6), 10_000);
+        browser.await(row + " === null");
+        assertTrue(browser.value(inside.formatted("links")).asBoolean());
+    }
+
+    @Test
+    void aMembersDelaysSayWhetherTheyAreDirect() throws Exception {
+        open("#members=open&members-order=name", 1280);
+        assertTrue(text("members").contains("path from this node, one waydirect from this node, one way"));
+        List<String> paths = List.of(column("members", 3).split("\\|", -1));
+        List<String> direct = List.of(column("members", 4).split("\\|", -1));
+        for (int to = 1; to < MEMBERS; to++) {
+            String printed = printedPath(0, to);
+            assertTrue(printed.contains("path " + paths.get(to) + ", direct " + direct.get(to)), printed);
+        }
+    }
+
+    @Test
+    void deploymentsAndEventsAreInPlainWords() throws Exception {
+        open("", 1280);
+        browser.await("document.querySelector('#chart .series') !== null");
+        PeerRecipe recipe = new PeerRecipe(4, "best-response", Map.of("links", "both-ways"), "delay", Map.of());
+        node.deploy(7, recipe, 16_000);
+        browser.await("document.querySelector('#chart .deployment text')?.textContent"
+                + " === 'best-response (links both-ways) with k = 4'");
+
+        String error = "ping: java.lang.IllegalStateException: closed at egoist.node.Node.leave(Node.java:7)";
+        node.tell(new NodeEvent(NodeEvent.Kind.WARNING, "", "failed", error));
+        browser.await("document.getElementById('events').textContent"
+                + ".endsWith(\" ping: an unexpected error occurred, which the node's log describes\")");
+        assertEquals(1, count("#events [title$=\"(Node.java:7)\"]"));
+    }
+
+    @Test
     void tenTabsAllStayCurrent() throws Exception {
         open("", 1280);
         browser.value("window.tabs = [window]");
@@ -310,5 +380,8 @@ class MapControlsTest {
         assertTrue(text("staleNotice").matches("No current data. What you see is \\d+ .* old, from .*"));
         browser.command("Fetch.disable", "{}");
         browser.await("!" + STALE + " && document.getElementById('state').textContent === 'ready'");
+
+        server.close();
+        browser.await(STALE + " && document.getElementById('state').textContent.includes('has stopped')");
     }
 }

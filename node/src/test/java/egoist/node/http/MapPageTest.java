@@ -220,11 +220,15 @@ class MapPageTest {
                     "document.getElementById('chartNow').textContent === '12.3 ms; 3 of 4 members have switched'");
             node.report(3, 7, DeploymentState.Stage.SWITCHED);
             browser.await("document.getElementById('chartNow').textContent.includes('%')");
-            assertEquals("12.3 ms, from 16.0 ms before the last deployment (−22.9 %)", text(browser, "chartNow"));
+            String verdict = "; the last deployment changed it from 16.0 ms to 12.3 ms (−22.9 %)";
+            assertEquals("12.3 ms" + verdict, text(browser, "chartNow"));
             node.call(2, "<b>db");
             node.state(2, Member.State.FAILED);
             browser.await(
                     "document.querySelector('#chart .mark.crash title')?.textContent.endsWith('<b>db stopped answering')");
+            node.wire(0, List.of(1, 3), 30_000);
+            browser.await("!document.getElementById('chartNow').textContent.startsWith('12.3 ms')");
+            assertTrue(text(browser, "chartNow").endsWith(verdict), text(browser, "chartNow"));
             assertTrue(
                     browser.value("document.documentElement.scrollWidth <= 390").asBoolean());
             browser.snapshot(SNAPSHOTS.resolve("chart.png"));

@@ -24,7 +24,7 @@ class OverlayWatchTest {
         watch.look(overlay.now());
         watch.look(overlay.now());
         assertEquals(
-                List.of("policy: n1 now runs best-response, k 6", "policy: n0 now runs k-closest, k 2"),
+                List.of("policy: n1 now runs best-response with k = 6", "policy: n0 now runs k-closest with k = 2"),
                 feed.after(0, 9).stream()
                         .map(event -> event.kind() + ": " + event.text())
                         .toList());
