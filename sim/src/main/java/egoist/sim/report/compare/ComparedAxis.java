@@ -26,7 +26,7 @@ public record ComparedAxis(String name) {
     static final ComparedAxis FOLDER = new ComparedAxis("results folder");
 
     /** Returns the value of a treatment on every axis. */
-    static Map<String, String> coordinates(Treatment treatment) {
+    public static Map<String, String> coordinates(Treatment treatment) {
         Map<String, String> all = new LinkedHashMap<>();
         all.put("metric", treatment.metric());
         all.put("n", Integer.toString(treatment.peers()));

@@ -47,9 +47,10 @@ public final class RankedValues {
         String name = result.outcome().name();
         String id = chartId(name, folder);
         String overTime = "";
-        if (!folder.axes().contains(ComparisonSettings.GROUP)
+        boolean byGroup = !folder.axes().contains(ComparisonSettings.GROUP)
                 && result.entries()
-                        .anyMatch(entry -> entry.treatment().point().values().containsKey(ComparisonSettings.GROUP))) {
+                        .anyMatch(entry -> entry.treatment().point().values().containsKey(ComparisonSettings.GROUP));
+        if (byGroup) {
             id = "group-" + (id.equals("cost") ? "path-cost" : id);
         } else if (result.comparison().group().isEmpty()) {
             overTime = overTimeId(id);
@@ -60,7 +61,13 @@ public final class RankedValues {
         Map<String, ResultSeries> byMetric = new LinkedHashMap<>();
         for (var own :
                 Figures.groups(values, value -> value.treatment().metric()).entrySet()) {
-            byMetric.put(own.getKey(), new ResultSeries(id, names(result, own.getKey()), own.getValue()));
+            ResultSeries.Names names = names(result, own.getKey());
+            // The same result of all peers has charts too.
+            String title = names.title() + (byGroup ? " by group" : "");
+            byMetric.put(
+                    own.getKey(),
+                    new ResultSeries(
+                            id, new ResultSeries.Names(title, names.caption(), names.label()), own.getValue()));
         }
         List<String> leaders = result.settings().stream()
                 .map(ComparisonResult.Setting::leader)
@@ -82,7 +89,7 @@ public final class RankedValues {
                         .collect(Collectors.toSet()));
     }
 
-    private static ResultSeries.Names names(ComparisonResult result, String metric) {
+    public static ResultSeries.Names names(ComparisonResult result, String metric) {
         String title = new RankingText(result).title(metric);
         String unit = Outcomes.unit(result.outcome(), metric);
         return new ResultSeries.Names(
@@ -108,7 +115,7 @@ public final class RankedValues {
     }
 
     /** Returns what a chart must say beside the mean of an entry. */
-    static Remark remark(ComparisonResult result, ComparisonResult.Entry entry) {
+    public static Remark remark(ComparisonResult result, ComparisonResult.Entry entry) {
         Candidate candidate = entry.candidate();
         String name = MeasureLabels.plain(result.outcome().name());
         boolean cannotWin = entry.verdict() == Verdict.DELIVERS_LESS || entry.isAheadByShortfall();

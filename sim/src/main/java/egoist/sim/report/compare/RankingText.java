@@ -121,7 +121,7 @@ public record RankingText(ComparisonResult comparisonResult) {
                         + (seeds.getMax() == 1 ? " seed" : " seeds"));
     }
 
-    private String direction() {
+    public String direction() {
         List<Boolean> more = comparisonResult.settings().stream()
                 .map(setting -> Outcomes.moreIsBetter(comparisonResult.outcome(), setting.metric()))
                 .distinct()
@@ -131,7 +131,7 @@ public record RankingText(ComparisonResult comparisonResult) {
                 : more.get(0) ? "more is better" : "less is better";
     }
 
-    private static String capitalised(String words) {
+    public static String capitalised(String words) {
         return words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
     }
 

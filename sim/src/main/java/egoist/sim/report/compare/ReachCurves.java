@@ -4,7 +4,6 @@ import egoist.sim.report.Treatment;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.PolicyStyle;
 import egoist.sim.report.results.ResultFolder;
-import egoist.sim.result.ComparisonSettings;
 import egoist.sim.sweep.Point;
 import java.util.List;
 import java.util.Map;
@@ -44,19 +43,14 @@ public final class ReachCurves {
                 "");
     }
 
-    /**
-     * Returns a style for each compared value, which is the same in every chart of a ranking. Policies keep the style
-     * that they have in the run.
-     */
+    /** Returns the style of each policy, group and compared value of a study, which is the same in all its charts. */
     public static Map<String, PolicyStyle> styles(ComparisonResult result, ResultFolder folder) {
-        Map<String, PolicyStyle> styles = PolicyStyle.inTurn(result.entries()
-                .map(ComparisonResult.Entry::name)
-                .distinct()
-                .sorted()
-                .toList());
-        if (result.comparison().among().equals(ComparisonSettings.POLICY)) {
-            styles.replaceAll(PolicyStyle.all(folder)::getOrDefault);
-        }
-        return styles;
+        return PolicyStyle.extended(
+                PolicyStyle.all(folder, RankedValues.of(Optional.of(result), folder)),
+                result.entries()
+                        .map(ComparisonResult.Entry::name)
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 }

@@ -122,7 +122,7 @@ public record Figure(
         return new Figure(id, kind, otherWords, setting, categories, otherSeries, warmup, caveats);
     }
 
-    Figure withCaveats(List<String> others) {
+    public Figure withCaveats(List<String> others) {
         return new Figure(id, kind, words, setting, categories, series, warmup, others);
     }
 
@@ -142,6 +142,11 @@ public record Figure(
     /** Returns whether intervals are drawn as error bars, because x is not a number or bands would cover each other. */
     public boolean hasErrorBars() {
         return !categories.isEmpty() || BandOverlap.isHeavy(this);
+    }
+
+    /** Returns the x up to which outliers do not stretch the y axis, or NaN. The first rewirings of a game are what its chart is about. */
+    public double axisWarmup() {
+        return id.equals("rewired-time") && words.xLabel.startsWith("epoch") ? Double.NaN : warmup;
     }
 
     /** Returns the range and tick spacing of the y axis. */

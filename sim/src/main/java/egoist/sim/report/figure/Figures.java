@@ -80,16 +80,25 @@ public final class Figures {
         List<String> first = ranked.chartIds();
         figures.sort(Comparator.comparingInt(
                 figure -> first.contains(figure.id()) ? first.indexOf(figure.id()) : first.size()));
-        List<Summary.Row> summary = folder.summary();
-        List<String> caveats = EstimatedShares.in(StoredNotes.in(folder.manifest(), policies(summary)))
-                .footnotes(summary.stream()
+        List<String> caveats = caveats(folder, at);
+        figures.replaceAll(figure -> figure.withCaveats(caveats));
+        return figures;
+    }
+
+    /** Returns the shares of a study's delays that are estimated. */
+    public static EstimatedShares estimates(ResultFolder folder) {
+        return EstimatedShares.in(StoredNotes.in(folder.manifest(), policies(folder.summary())));
+    }
+
+    /** Returns the footnotes that every chart of some points of the sweep needs. */
+    public static List<String> caveats(ResultFolder folder, Predicate<Point> at) {
+        return estimates(folder)
+                .footnotes(folder.summary().stream()
                         .map(Summary.Row::point)
                         .filter(at)
                         .map(Point::toString)
                         .distinct()
                         .toList());
-        figures.replaceAll(figure -> figure.withCaveats(caveats));
-        return figures;
     }
 
     /** A usual chart explains its quantity better, unless it leaves out points or shows another cost of the groups. */

@@ -17,7 +17,7 @@ public record Period(String name, double from, double until) {
     }
 
     /** Returns the faults at a point of the sweep that begin or end before {@code end}, in units of the given seconds. */
-    static List<Period> ofFaults(JsonNode manifest, Point point, double unit, double end) {
+    public static List<Period> ofFaults(JsonNode manifest, Point point, double unit, double end) {
         return manifest.path("fault_seconds")
                 .path(point.toString())
                 .valueStream()

@@ -70,11 +70,7 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
 
     /** Returns those styles, and one for each further curve of the ranked result, such as a class of messages. */
     public static Map<String, PolicyStyle> all(ResultFolder folder, RankedSeries ranked) {
-        Map<String, PolicyStyle> styles = all(folder);
-        styles.putAll(inTurn(ranked.policies().keySet().stream()
-                .filter(curve -> !styles.containsKey(curve))
-                .toList()));
-        return styles;
+        return extended(all(folder), List.copyOf(ranked.policies().keySet()));
     }
 
     /** @param own the labels of the user's own policies */
@@ -137,13 +133,14 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
         return styleAt(free(policy, taken));
     }
 
-    /** Returns solid styles for values that need not be policies. Consecutive ones differ in colour and marker. */
-    public static Map<String, PolicyStyle> inTurn(List<String> names) {
-        Map<String, PolicyStyle> styles = new LinkedHashMap<>();
+    /** Returns some styles, and a solid one for each further name. Its colour differs from theirs, as far as there are colours. */
+    public static Map<String, PolicyStyle> extended(Map<String, PolicyStyle> given, List<String> names) {
+        Map<String, PolicyStyle> styles = new LinkedHashMap<>(given);
         Palette palette = new Palette(COLORS);
+        given.values().stream().map(PolicyStyle::color).distinct().forEach(palette::take);
         for (String name : names) {
             PolicyStyle style = styleAt(styles.size());
-            styles.put(name, new PolicyStyle(palette.take(style.color), List.of(), style.marker));
+            styles.computeIfAbsent(name, any -> new PolicyStyle(palette.take(style.color), List.of(), style.marker));
         }
         return styles;
     }

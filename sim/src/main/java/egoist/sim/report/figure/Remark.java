@@ -22,7 +22,7 @@ public record Remark(String missing, double percent, boolean isLowerBound, boole
     static final Remark NONE = new Remark(NO_PATH, 0, false, false);
 
     /** @param share of the pairs of peers, from 0 to 1 */
-    static Remark noPath(double share) {
+    public static Remark noPath(double share) {
         return new Remark(NO_PATH, 100 * share, false, false);
     }
 

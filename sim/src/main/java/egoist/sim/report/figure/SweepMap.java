@@ -39,6 +39,16 @@ public record SweepMap(
      * The heat map cells of one policy.
      */
     public record Layer(String policy, List<Field> fields) {
+        /** Returns the values that the colour scale covers. Those that cannot win are grey, however good they look. */
+        public DoubleSummaryStatistics range() {
+            boolean anyCanWin = fields.stream().anyMatch(field -> !field.remark.cannotWin());
+            return fields.stream()
+                    .filter(field -> !anyCanWin || !field.remark.cannotWin())
+                    .mapToDouble(Field::value)
+                    .filter(Double::isFinite)
+                    .summaryStatistics();
+        }
+
         /** Explains the marks in the cells. */
         public List<String> footnotes() {
             List<Remark> remarks = fields.stream().map(Field::remark).toList();
@@ -153,17 +163,5 @@ public record SweepMap(
     /** Returns a title such as {@code Cost over loss and k}. */
     public String title() {
         return names.title() + " over " + x + " and " + y;
-    }
-
-    /** Returns the values that the colour scale covers. Those that cannot win are grey, however good they look. */
-    public DoubleSummaryStatistics range() {
-        List<Field> all =
-                layers.stream().flatMap(layer -> layer.fields.stream()).toList();
-        boolean anyCanWin = all.stream().anyMatch(field -> !field.remark.cannotWin());
-        return all.stream()
-                .filter(field -> !anyCanWin || !field.remark.cannotWin())
-                .mapToDouble(Field::value)
-                .filter(Double::isFinite)
-                .summaryStatistics();
     }
 }

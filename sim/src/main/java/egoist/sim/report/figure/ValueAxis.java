@@ -1,5 +1,7 @@
 package egoist.sim.report.figure;
 
+import java.util.stream.IntStream;
+
 /**
  * The range and tick spacing of a chart's y axis, which the HTML report and the image files share. The axis normally
  * starts at zero, or below the lowest negative value. If all values lie in a narrow range far above zero, the axis
@@ -27,6 +29,9 @@ public record ValueAxis(double from, double to, double step) {
      */
     private static final double START_OUTLIER_FACTOR = 10;
 
+    /** The axis does not extend to a value of the warm-up that exceeds all measured ones by this factor. */
+    private static final double WARMUP_OUTLIER_FACTOR = 2;
+
     private static final int TICKS = 5;
 
     static ValueAxis of(Figure figure) {
@@ -43,6 +48,7 @@ public record ValueAxis(double from, double to, double step) {
             return between(0, max);
         }
         int first = startsWithOutlier(figure) ? 1 : 0;
+        double measured = greatestAfterWarmup(figure);
         double min = Double.POSITIVE_INFINITY;
         double lowest = 0;
         double max = 0;
@@ -50,8 +56,9 @@ public record ValueAxis(double from, double to, double step) {
         for (Figure.Series series : figure.series()) {
             for (int i = first; i < series.y().length; i++) {
                 double y = series.y()[i];
-                double half = Double.isNaN(series.half()[i]) ? 0 : series.half()[i];
-                if (!Double.isNaN(y)) {
+                boolean early = measured > 0 && series.x()[i] <= figure.axisWarmup();
+                double half = early || Double.isNaN(series.half()[i]) ? 0 : series.half()[i];
+                if (!Double.isNaN(y) && !(early && y > WARMUP_OUTLIER_FACTOR * measured)) {
                     min = Math.min(min, y - half);
                     lowest = Math.min(lowest, y);
                     max = Math.max(max, y);
@@ -65,6 +72,16 @@ public record ValueAxis(double from, double to, double step) {
         double end = Math.min(reach, MAX_END_FACTOR * max);
         return between(
                 min > BROKEN_AXIS_SHARE * end && end < Double.POSITIVE_INFINITY ? min - (end - min) / 4 : 0, end);
+    }
+
+    /** Returns 0 if the chart has no warm-up. */
+    private static double greatestAfterWarmup(Figure figure) {
+        return figure.series().stream()
+                .flatMapToDouble(series -> IntStream.range(0, series.y().length)
+                        .filter(i -> series.x()[i] > figure.axisWarmup())
+                        .mapToDouble(i -> series.y()[i]))
+                .filter(Double::isFinite)
+                .reduce(0, Math::max);
     }
 
     private static boolean startsWithOutlier(Figure figure) {

@@ -60,7 +60,9 @@ final class ChartData {
         map.put("distribution", figure.isDistribution());
         map.put("errorBars", figure.hasErrorBars());
         map.put("warmup", number(figure.warmup()));
-        map.put("footnotes", figure.footnotes());
+        map.put("axisWarmup", number(figure.axisWarmup()));
+        // The page adds the caveats of the study to all its charts and tables alike.
+        map.put("footnotes", figure.withCaveats(List.of()).footnotes());
         map.put("series", figure.series().stream().map(ChartData::series).toList());
         return map;
     }
@@ -115,13 +117,9 @@ final class ChartData {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("value", sweep.value());
         map.put("metric", sweep.metric());
-        map.put("title", sweep.title());
         map.put("name", sweep.names().title());
         map.put("label", sweep.names().label());
         map.put("moreIsBetter", sweep.moreIsBetter());
-        map.put(
-                "range",
-                numbers(new double[] {sweep.range().getMin(), sweep.range().getMax()}));
         map.put("x", sweep.x());
         map.put("y", sweep.y());
         map.put("columns", sweep.columns());
@@ -146,6 +144,9 @@ final class ChartData {
         map.put("y", fields.stream().map(SweepMap.Field::row).toList());
         map.put("z", fields.stream().map(field -> number(field.value())).toList());
         map.put("half", fields.stream().map(field -> number(field.half())).toList());
+        map.put(
+                "range",
+                numbers(new double[] {layer.range().getMin(), layer.range().getMax()}));
         map.put("footnotes", layer.footnotes());
         List<Remark> remarks = fields.stream().map(SweepMap.Field::remark).toList();
         addRemarks(map, remarks);

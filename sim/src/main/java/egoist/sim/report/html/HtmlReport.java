@@ -55,6 +55,8 @@ public final class HtmlReport {
         "topology.js",
         "degrees.js",
         "sweep.js",
+        "description.js",
+        "side-by-side.js",
         "summary.js",
         "modes.js",
         "trade-off.js",
@@ -100,7 +102,9 @@ public final class HtmlReport {
     private static String of(ResultFolder folder, Optional<ComparisonResult> asked) {
         Optional<ComparisonResult> result = asked.or(() -> FolderComparisons.byDefault(folder, Ranking.LEVEL, 0));
         Map<String, Object> data = ReportData.of(folder, result);
-        result.ifPresent(given -> data.put("answer", RankingData.of(given, folder)));
+        SideBySide sideBySide = new SideBySide(folder);
+        data.put("sideBySide", sideBySide.data(result));
+        result.ifPresent(given -> data.put("answer", RankingData.of(given, folder, sideBySide::isIdle)));
         AdviceText.of(folder).ifPresent(advice -> data.put(AdviceText.FIELD, advice.json()));
         NoVerdict.of(folder)
                 .ifPresent(why -> data.put(AdviceText.FIELD, Map.of("summary", List.of(why), "notes", List.of())));

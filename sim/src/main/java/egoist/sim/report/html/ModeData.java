@@ -52,7 +52,7 @@ final class ModeData {
     }
 
     /** Returns the title of a row, with words in place of the key of a measure. */
-    private static String title(ModeSummary.Row row, Map<String, OwnOutcome> own) {
+    static String title(ModeSummary.Row row, Map<String, OwnOutcome> own) {
         if (Outcomes.figure(row.figure()).isPresent()) {
             return ModeTables.title(row);
         }

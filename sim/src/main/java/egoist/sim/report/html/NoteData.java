@@ -8,12 +8,14 @@ import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.Note;
 import egoist.sim.result.StoredNotes;
 import egoist.sim.scenario.SpeedUp;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -23,6 +25,8 @@ import tools.jackson.databind.JsonNode;
  * section.
  */
 final class NoteData {
+    private static final Pattern FAULT = Pattern.compile("(?<!['\\w])faults\\[(\\d{1,6})](?!\\.\\w)");
+
     private NoteData() {}
 
     static Map<String, List<String>> of(ResultFolder folder, Optional<ComparisonResult> result) {
@@ -47,7 +51,14 @@ final class NoteData {
         // The notes of a recording say what it has missed.
         (FolderModes.isRecording(folder) ? open : folded).addAll(background(manifest));
         folded.removeAll(open);
-        return new TreeMap<>(Map.of("open", List.copyOf(open), "folded", List.copyOf(folded)));
+        return new TreeMap<>(Map.of("open", inWords(open), "folded", inWords(folded)));
+    }
+
+    /** Calls the faults by their number, because a reader of the page may not know the scenario. A key to set stays as it is. */
+    static List<String> inWords(Collection<String> texts) {
+        return texts.stream()
+                .map(text -> FAULT.matcher(text).replaceAll(key -> "fault " + (Integer.parseInt(key.group(1)) + 1)))
+                .toList();
     }
 
     private static boolean covers(ComparisonResult result, Note stored) {

@@ -1,11 +1,14 @@
 package egoist.sim.report.html;
 
+import egoist.sim.report.OutputTable;
+import egoist.sim.report.Treatment;
 import egoist.sim.report.compare.BestSettings;
 import egoist.sim.report.compare.ComparisonResult;
 import egoist.sim.report.compare.FaultLines;
 import egoist.sim.report.compare.RankingTable;
 import egoist.sim.report.compare.RankingText;
 import egoist.sim.report.compare.ReachCurves;
+import egoist.sim.report.compare.RecoveryText;
 import egoist.sim.report.compare.TradeOff;
 import egoist.sim.report.compare.Verdict;
 import egoist.sim.report.figure.Figure;
@@ -19,6 +22,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,13 +33,16 @@ import org.jspecify.annotations.Nullable;
 final class RankingData {
     private RankingData() {}
 
-    static Map<String, Object> of(ComparisonResult result, ResultFolder folder) {
+    /** @param isIdle whether no peer runs the policy of a treatment */
+    static Map<String, Object> of(ComparisonResult result, ResultFolder folder, Predicate<Treatment> isIdle) {
+        RecoveryText recovery = new RecoveryText(folder);
         RankingText text = new RankingText(result);
         RankingTable table = new RankingTable(result);
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("heading", text.heading());
         data.put("caption", text.caption());
-        data.put("faults", new FaultLines(result).all());
+        data.put("faults", NoteData.inWords(new FaultLines(result).all()));
+        data.put("key", recovery.key(result.entries().toList()));
         data.put("overview", result.settings().size() > 1 ? text.conclusion() : "");
         List<String> headings = table.table(List.of(), List.of()).headings();
         data.put("headings", headings);
@@ -51,9 +59,16 @@ final class RankingData {
             each.put("at", setting.at());
 
             each.put("best", best.contains(setting));
-            each.put("leaders", text.leaders(setting));
-
-            each.put("sentence", text.sentence(setting));
+            boolean idle = result.comparison().among().equals(ComparisonSettings.POLICY)
+                    && isIdle.test(setting.leader().treatment());
+            each.put("isIdle", idle);
+            each.put("leaders", idle ? "" : text.leaders(setting));
+            each.put(
+                    "sentence",
+                    idle
+                            ? "No peer runs these policies, because all are in groups with their own."
+                            : text.sentence(setting));
+            each.put("key", recovery.key(setting.entries()));
             each.put(
                     "chart",
                     TradeOff.of(result, setting).map(RankingData::chart).orElse(Map.of()));
@@ -67,10 +82,6 @@ final class RankingData {
             settings.add(each);
         }
         data.put("settings", settings);
-        Map<String, Object> styles = new LinkedHashMap<>();
-        ReachCurves.styles(result, folder).forEach((name, style) -> styles.put(name, ReportData.style(name, style)));
-        data.put("styles", styles);
-        data.put("ofPolicies", result.comparison().among().equals(ComparisonSettings.POLICY));
         return data;
     }
 
@@ -125,9 +136,18 @@ final class RankingData {
             ComparisonResult.Entry entry, RankingTable table, Map<String, @Nullable Object> values) {
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("name", entry.name());
-        row.put("cells", table.table(List.of(), List.of()).cells(entry));
+        OutputTable<ComparisonResult.Entry> shown = table.table(List.of(), List.of());
+        List<String> headings = shown.headings();
+        List<String> cells = shown.cells(entry);
+        row.put(
+                "cells",
+                IntStream.range(0, cells.size())
+                        .mapToObj(i -> RecoveryText.cell(entry, headings.get(i), cells.get(i)))
+                        .toList());
         row.put("style", entry.verdict() == Verdict.BEST ? "best" : entry.competes() ? "" : "unranked");
-        row.put("values", values);
+        Map<String, @Nullable Object> all = new LinkedHashMap<>(values);
+        RecoveryText.halves(entry, headings).forEach((name, half) -> all.put(name, ReportData.number(half)));
+        row.put("values", all);
         return row;
     }
 }

@@ -9,6 +9,7 @@ import egoist.sim.report.Treatment;
 import egoist.sim.report.compare.ComparisonResult;
 import egoist.sim.report.compare.ModeSummary;
 import egoist.sim.report.compare.RankedValues;
+import egoist.sim.report.compare.ReachCurves;
 import egoist.sim.report.figure.CostSeries;
 import egoist.sim.report.figure.Figures;
 import egoist.sim.report.figure.Land;
@@ -20,6 +21,7 @@ import egoist.sim.report.results.FolderModes;
 import egoist.sim.report.results.FolderNames;
 import egoist.sim.report.results.GroupSummary;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.EstimatedShares;
 import egoist.sim.result.OwnOutcome;
 import egoist.sim.result.ResultColumn;
 import java.math.BigDecimal;
@@ -58,7 +60,11 @@ final class ReportData {
         data.put("runs", folder.runs().size());
         data.put(
                 "policies",
-                PolicyStyle.all(folder, ranked).entrySet().stream()
+                result
+                        .map(given -> ReachCurves.styles(given, folder))
+                        .orElseGet(() -> PolicyStyle.all(folder))
+                        .entrySet()
+                        .stream()
                         .map(each -> style(each.getKey(), each.getValue()))
                         .toList());
         data.put(
@@ -109,11 +115,26 @@ final class ReportData {
                         .map(figure -> ChartData.withFaults(figure, manifest))
                         .toList());
         data.put("maps", ChartData.maps(summary, cost, ranked));
+        data.put("estimates", estimates(folder));
         data.put("worlds", topology.placements());
         data.put("topologies", topology.runs());
         data.put("omitted", topology.omitted());
         data.put("land", topology.needsLand() ? Land.steps() : List.of());
         return data;
+    }
+
+    /** Returns the share of estimated delays and its notes, for each point of the sweep that has any. */
+    private static Map<String, Object> estimates(ResultFolder folder) {
+        EstimatedShares shares = Figures.estimates(folder);
+        Map<String, Object> byPoint = new TreeMap<>();
+        for (Summary.Row row : folder.summary()) {
+            String point = row.point().toString();
+            List<String> notes = shares.footnotes(List.of(point));
+            if (!notes.isEmpty()) {
+                byPoint.put(point, new TreeMap<>(Map.of("percent", shares.percent(point), "notes", notes)));
+            }
+        }
+        return byPoint;
     }
 
     private static Map<String, Object> meta(ResultFolder folder) {
@@ -145,7 +166,7 @@ final class ReportData {
         return meta;
     }
 
-    static Map<String, Object> style(String name, PolicyStyle style) {
+    private static Map<String, Object> style(String name, PolicyStyle style) {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("name", name);
         map.put("color", style.color());

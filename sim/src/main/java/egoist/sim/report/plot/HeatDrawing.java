@@ -14,10 +14,11 @@ import java.util.stream.Stream;
 
 /**
  * Draws a heat map of one neighbour selection policy's results over two parameters of an experiment, in the colours of
- * the HTML report. The heat maps of all policies share one colour scale, so that they can be compared. Yellow is
- * always its better end.
+ * the HTML report. The colour scale covers only the heat maps of one image. Yellow is always its better end.
+ *
+ * @param caveats footnotes on the data of the whole study
  */
-record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
+record HeatDrawing(SweepMap map, SweepMap.Layer layer, List<String> caveats) implements Drawing {
     private static final Color[] COLORS = {
         new Color(0xfde725),
         new Color(0x7ad151),
@@ -62,12 +63,11 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
         return at;
     }
 
-    /** Returns the range of the values of all policies, so that their heat maps are comparable. */
     @Override
     public Scale scale() {
         return Scale.NONE
-                .with(Double.NaN, map.range().getMin())
-                .with(Double.NaN, map.range().getMax());
+                .with(Double.NaN, layer.range().getMin())
+                .with(Double.NaN, layer.range().getMax());
     }
 
     @Override
@@ -77,7 +77,9 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
 
     @Override
     public void paintPanel(Graphics2D graphics, int width, int wholeHeight, Scale shared) {
-        int height = wholeHeight - Legend.paintFootnote(graphics, layer.footnotes(), width, wholeHeight);
+        List<String> footnotes =
+                Stream.concat(layer.footnotes().stream(), caveats.stream()).toList();
+        int height = wholeHeight - Legend.paintFootnote(graphics, footnotes, width, wholeHeight);
         double across = (width - LEFT - RIGHT) / (double) map.columns().size();
         double up = (height - TOP - BOTTOM) / (double) map.rows().size();
         for (SweepMap.Field field : layer.fields()) {

@@ -233,9 +233,12 @@ public final class PlotFiles {
         List<String> first = ranked.chartIds();
         int next =
                 (int) figures.stream().map(Figure::id).filter(first::contains).count();
+        List<String> caveats = Figures.caveats(folder, choice.at);
         for (SweepMap map : maps(folder, ranked, choice)) {
             for (SweepMap.Layer layer : map.layers()) {
-                drawings.add(map.value().equals(ranked.id()) ? next++ : drawings.size(), new HeatDrawing(map, layer));
+                drawings.add(
+                        map.value().equals(ranked.id()) ? next++ : drawings.size(),
+                        new HeatDrawing(map, layer, caveats));
             }
         }
         Land land = Land.read();

@@ -8,10 +8,9 @@ import egoist.sim.report.compare.RankingTable;
 import egoist.sim.report.compare.RankingText;
 import egoist.sim.report.compare.ReachCurves;
 import egoist.sim.report.compare.TradeOff;
-import egoist.sim.report.compare.Verdict;
 import egoist.sim.report.figure.PolicyStyle;
 import egoist.sim.report.figure.ValueAxis;
-import egoist.sim.result.ComparisonSettings;
+import egoist.sim.result.EstimatedShares;
 import egoist.sim.result.Outcomes;
 import egoist.sim.sweep.Point;
 import java.awt.BasicStroke;
@@ -38,8 +37,6 @@ import java.util.stream.Stream;
 record RankingDrawing(
         ComparisonResult result, ComparisonResult.Setting setting, boolean change, Map<String, PolicyStyle> styles)
         implements Drawing {
-    private static final Color BEST = new Color(0xd55e00);
-    private static final Color COMPETITOR = new Color(0x6fabdb);
     private static final Color GREY = new Color(0xd5dae0);
     private static final int FONT_SIZE = 12;
     private static final int MAX_BAR_HEIGHT = 48;
@@ -55,12 +52,22 @@ record RankingDrawing(
                                         !result.comparison().against().isEmpty()
                                                 && setting.entries().stream()
                                                         .anyMatch(entry -> entry.change() != null)),
-                        ReachCurves.of(setting).map(curves -> new CurveDrawing(curves, styles, "", List.of())),
+                        ReachCurves.of(setting)
+                                .map(curves -> new CurveDrawing(
+                                        curves.withCaveats(caveats(result, setting)), styles, "", List.of())),
                         TradeOff.of(result, setting)
                                 .map(tradeOff -> new TradeOffDrawing(
                                         tradeOff, setting.at(), styles, new Footnotes(result, setting.entries())))))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private static List<String> caveats(ComparisonResult result, ComparisonResult.Setting setting) {
+        return EstimatedShares.in(result.limits())
+                .footnotes(setting.entries().stream()
+                        .map(entry -> entry.treatment().point().toString())
+                        .distinct()
+                        .toList());
     }
 
     static boolean isSelected(ComparisonResult.Setting setting, Predicate<Point> at) {
@@ -195,13 +202,9 @@ record RankingDrawing(
     }
 
     private Color color(ComparisonResult.Entry entry) {
-        if (!entry.competes()) {
-            return GREY;
-        }
-        if (result.comparison().among().equals(ComparisonSettings.POLICY)) {
-            return Color.decode(Legend.style(styles, entry.name()).color());
-        }
-        return entry.verdict() == Verdict.BEST ? BEST : COMPETITOR;
+        return entry.competes()
+                ? Color.decode(Legend.style(styles, entry.name()).color())
+                : GREY;
     }
 
     private void paintBar(

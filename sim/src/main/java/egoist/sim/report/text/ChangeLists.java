@@ -4,6 +4,7 @@ import egoist.cli.Terminal;
 import egoist.sim.report.NumberText;
 import egoist.sim.report.OutputTable;
 import egoist.sim.report.Treatment;
+import egoist.sim.report.compare.ComparedAxis;
 import egoist.sim.report.results.ChangeStep;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.whatif.AdviceText;
@@ -126,7 +127,15 @@ public final class ChangeLists {
                     OutputTable<ChangeStep> table = table(list, list.steps.size());
                     List<List<String>> rows =
                             list.steps.stream().map(table::cells).toList();
-                    return new TreeMap<>(Map.of("title", title(list), "headings", table.headings(), "rows", rows));
+                    return new TreeMap<>(Map.of(
+                            "title",
+                            title(list),
+                            "at",
+                            ComparedAxis.coordinates(list.treatment),
+                            "headings",
+                            table.headings(),
+                            "rows",
+                            rows));
                 })
                 .toList();
     }

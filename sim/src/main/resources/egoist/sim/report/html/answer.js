@@ -1,26 +1,25 @@
 /* The page's first section, which answers the study: its conclusion, the ranking of each setting, and the leaders of a sweep. */
-/* global byId, csvButton, data, folded, leadersTable, make, markWideTables, rankingTable, scrollBox, Slot, tableElement, toolRow, typeset */
+/* global byId, csvButton, data, describe, folded, leadersTable, make, markWideTables, rankingTable, scrollBox, Slot, tableElement, toolRow, typeset */
 /* exported showAnswer */
 
 /** The tables of so many settings are open at first. */
 const MAX_OPEN_SETTINGS = 4;
 
 /** Returns the button that saves the rows of some settings, with the columns of 'egoist sim compare --format csv'. */
-function answerTools(label, settings) {
-  const rows = settings.flatMap(setting => setting.rows).map(row => row.values), columns = Object.keys(rows[0]);
-  return toolRow(csvButton(() => 'ranking ' + label, () => [columns, ...rows.map(row => columns.map(column => row[column]))]));
+function answerTools(setting, settings) {
+  const rows = settings.flatMap(each => each.rows).map(row => row.values), columns = Object.keys(rows[0]);
+  return toolRow(csvButton(() => describe('ranking', setting), () => [columns, ...rows.map(row => columns.map(column => row[column]))]));
 }
 
 /** Appends the sentence, the table and the charts of a setting. */
 function appendSetting(parent, setting, notes) {
-  const { settings } = data.answer, { label, reach, chart } = setting;
+  const { settings } = data.answer, { label, at, reach, chart, key } = setting;
   const figure = parent.appendChild(make('figure', { id: 'setting-' + settings.indexOf(setting), tabindex: '-1' },
     make('figcaption', {}, ...(label ? [make('b', {}, label + (setting.sentence ? ': ' : ''))] : []), typeset(setting.sentence)),
-    rankingTable(setting), answerTools(label, [setting]), ...notes));
-  // The caption above has the setting, so the titles of the charts leave it out.
-  const charts = { reach: { ...reach, n: 0, k: 0, at: {} }, 'trade-off': { ...chart, kind: 'points', series: chart.points, categories: [] } };
+    ...(setting.isIdle ? [] : [rankingTable(setting), make('p', { class: 'footnote' }, typeset(key)), answerTools(at, [setting])]), ...notes));
+  const charts = setting.isIdle ? {} : { reach: { ...reach, at }, 'trade-off': { ...chart, at, kind: 'points', series: chart.points, categories: [] } };
   for (const [id, each] of Object.entries(charts).filter(([, { title }]) => title)) {
-    const slot = new Slot(id + '-' + settings.indexOf(setting), label);
+    const slot = new Slot(id + '-' + settings.indexOf(setting));
     figure.append(slot.element);
     slot.show(each);
   }
@@ -63,8 +62,8 @@ function verdict() {
 
 /** Returns the lists of links that best-changes would add or move. */
 function changeLists() {
-  return data.changes.map(({ title, headings, rows }) => make('div', { class: 'changes' }, make('h2', {}, title),
-    make('figure', {}, scrollBox(title, tableElement([headings, ...rows])), toolRow(csvButton(() => title, () => [headings, ...rows])))));
+  return data.changes.map(({ title, at, headings, rows }) => make('div', { class: 'changes' }, make('h2', {}, title),
+    make('figure', {}, scrollBox(title, tableElement([headings, ...rows])), toolRow(csvButton(() => describe(title, at, { ofFirstSeed: true }), () => [headings, ...rows])))));
 }
 
 /** @param picture the element with the heat map or the curve of the ranked result, if the study varies something */
@@ -80,11 +79,12 @@ function showAnswer(picture) {
   if (settings.length > 1) {
     const { element, show } = settingsSection(settings), bestFirst = [...settings].sort((a, b) => b.best - a.best);
     const title = 'The leader of each setting';
-    const leaders = make('figure', {}, make('h3', {}, title), ...leadersTable(bestFirst, show), answerTools('', settings));
+    const leaders = make('figure', {}, make('h3', {}, title), ...leadersTable(bestFirst, show),
+      make('p', { class: 'footnote' }, typeset(data.answer.key)), answerTools({}, settings));
     section.append(make('div', { class: 'plots' }, leaders, ...(picture ? [picture] : [])), ...notes, element, key);
   } else {
     appendSetting(section, settings[0], notes);
-    if (picture) section.querySelector('#setting-0 > .row').after(picture);
+    if (picture) (section.querySelector('#setting-0 > .row') ?? byId('setting-0')).after(picture);
     section.append(key);
     // The charts of a single setting add little to its table, unless one shows the course of a fault.
     if (!data.figures.some(figure => figure.id === 'outage-time')) document.querySelector('main').prepend(byId('topology'));

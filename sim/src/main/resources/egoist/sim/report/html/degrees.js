@@ -24,12 +24,12 @@ function degreeSeries(run) {
 
 /** Returns the figure for the runs of one setting, with a curve for each policy. */
 function degreeFigure(runs) {
-  const series = runs.map(degreeSeries), most = Math.max(...series.flatMap(each => each.y)), { metric, n, k } = runs[0];
+  const series = runs.map(degreeSeries), most = Math.max(...series.flatMap(each => each.y)), { metric, n, k, point } = runs[0];
   const power = 10 ** Math.max(0, Math.floor(Math.log10(most / 5)));
   const step = [1, 2, 5, 10].map(part => part * power).find(each => 5 * each >= most);
   return {
-    id: 'links-per-peer', kind: 'lines', title: 'Links per peer', metric, n, k, series, categories: [], warmup: null,
-    caption: 'The final links of the seed on the map, whichever end chose them. Two peers that chose each other have one link. Offline peers count too. '
+    id: 'links-per-peer', kind: 'lines', title: 'Links per peer', metric, n, k, point, ofFirstSeed: true, series, categories: [], warmup: null,
+    caption: 'The final links, whichever end chose them. Two peers that chose each other have one link. Offline peers count too. '
       + 'The ranking’s “max links” differs: it is a mean over all seeds, and counts only the links that lead to a peer.',
     xLabel: 'links of a peer', yLabel: 'peers', ruler: [0, step * Math.ceil(most / step), step]
   };

@@ -1,6 +1,6 @@
 /* The options with which ECharts draws curves and bars. */
 /* global color, data, inBrackets, make, policyOf, swatch, symbolOf, text, withHalf */
-/* exported axis, barsOption, beginning, below, breakMark, extra, footing, legend, linesOption, pen, rulerFor, tipStyle, wrapped */
+/* exported axis, barsOption, beginning, below, breakMark, extra, fittedPoints, footing, legend, linesOption, pen, rulerFor, tipStyle, wrapped */
 
 /** The lower and upper edge of the interval at a point, null where there is none. It ends at zero unless the axis goes lower. */
 const edges = (series, i, floor) => series.half[i] === null ? null : [Math.max(floor, series.y[i] - series.half[i]), series.y[i] + series.half[i]];
@@ -125,9 +125,6 @@ function beside([min, max, interval]) {
   return Math.max(56, 22 + Math.max(...marks.map(mark => pen.measureText(mark).width)));
 }
 
-/** The curves of a ranking are those of the compared values, which need not be policies. */
-const styleOf = (figure, name) => figure.id === 'reach' ? data.answer.styles[name] : policyOf(name);
-
 /**
  * Returns the series that shades the warm-up and the faults, whichever curves are hidden. Each fault's name has its own line, because
  * their periods may overlap.
@@ -138,9 +135,17 @@ function shading(figure, end) {
   const warmup = figure.warmup === null ? [] : [area('warm-up', -Infinity, figure.warmup, '--quiet', 0)];
   const faults = (figure.faults || []).map(([name, [from, until]], i) => area(name, from || -Infinity, until, '--fault', warmup.length + i));
   const markArea = {
-    silent: true, itemStyle: { opacity: 0.13 }, label: { position: 'insideTopLeft', color: color('--quiet'), opacity: 1 }, data: [...warmup, ...faults]
+    silent: true, itemStyle: { opacity: 0.13 }, data: [...warmup, ...faults],
+    label: { position: 'insideTopLeft', color: color('--quiet'), backgroundColor: color('--panel'), padding: [0, 2], opacity: 1 }
   };
   return markArea.data.length ? [{ type: 'line', data: [], markArea }] : [];
+}
+
+/** Returns the points that the y axis of some curves must cover. As in ValueAxis.java, these exclude the outliers of the warm-up. */
+function fittedPoints(curves, warmup) {
+  const points = curves.flatMap(({ x, y, half }) => y.map((mean, i) => [mean, half[i], warmup !== null && x[i] <= warmup])).filter(([mean]) => mean !== null);
+  const later = Math.max(0, ...points.filter(([, , early]) => !early).map(([mean]) => mean));
+  return points.flatMap(([mean, half, early]) => !early || !later ? [[mean, half]] : mean <= 2 * later ? [[mean, 0]] : []);
 }
 
 /** Returns an axis with round ticks for some points, each a mean and half its interval. The rules are those of ValueAxis.java. */
@@ -174,7 +179,7 @@ function linesOption(figure, width, height) {
     yAxis: axis(yName.join('\n'), { type: 'value', nameGap: gap, min, max, interval }),
     tooltip: Object.assign({ trigger: apart || figure.distribution || (figure.errorBars && few) ? 'item' : 'axis', formatter: found => lineTip(figure, [found].flat()) }, tipStyle()),
     series: figure.series.flatMap((series, i) => {
-      const style = styleOf(figure, series.name), x = series.x.map(x => moved(x, i)), step = Math.ceil(x.length / 6);
+      const style = policyOf(series.name), x = series.x.map(x => moved(x, i)), step = Math.ceil(x.length / 6);
       const marked = point => few || point % step === Math.floor((2 * i + 1) * step / (2 * names.length));
       return [{
         name: series.name, type: 'line', z: 1 + style.width, data: x.map((x, i) => [x, series.y[i]]), symbol: symbolOf(style), showSymbol: true, showAllSymbol: true, connectNulls: true,
@@ -194,11 +199,14 @@ function lineTip(figure, found) {
   const tip = make('div', { class: 'tip' }, make('b', {}, figure.xLabel + ': ' + (figure.categories[Math.round(x)] || text(x))));
   for (const point of lines) {
     const series = figure.series.find(candidate => candidate.name === point.seriesName);
-    tip.append(make('div', {}, swatch(styleOf(figure, series.name)),
+    tip.append(make('div', {}, swatch(policyOf(series.name)),
       series.name + ': ' + withHalf(series.y[point.dataIndex], series.half[point.dataIndex]) + inBrackets(series.remarks?.[point.dataIndex])));
   }
   return tip;
 }
+
+/** The layers of all bars on the page, so that each has one colour. */
+const layers = [...new Set(data.figures.filter(figure => figure.kind === 'bars').flatMap(figure => figure.series.map(series => series.name)))];
 
 function barsOption(figure, width) {
   const names = figure.series.map(series => series.name), { turned, foot } = footing(figure.categories, width);
@@ -208,6 +216,8 @@ function barsOption(figure, width) {
     symbol: 'rect', symbolSize: 1, dashArrayX: [1, 0], dashArrayY: [1.5, 4.5], rotation: hatches[i], color: i % 2 ? 'rgba(0,0,0,0.45)' : 'rgba(255,255,255,0.65)'
   };
   const tones = ['#2f86c9', '#f2b48a', '#00785a', '#dcb6dc', '#8a6200', '#a8dbe4', '#5e4526', '#c3c8cd'];
+  // Where the tones repeat, their lines differ.
+  const look = i => ({ color: tones[i % tones.length], decal: decal((i + 4 * Math.floor(i / tones.length)) % tones.length) });
   return {
     animation: false, textStyle: { color: color('--ink') },
     legend: { ...legend(names), itemWidth: 16, itemHeight: 14 },
@@ -216,8 +226,8 @@ function barsOption(figure, width) {
     yAxis: axis(figure.yLabel, { type: 'value', nameGap: 58 }),
     tooltip: Object.assign({ trigger: 'item', formatter: point => make('div', { class: 'tip' },
       make('b', {}, point.name), point.seriesName + ': ' + text(point.value)) }, tipStyle()),
-    series: figure.series.map((series, i) => ({
-      name: series.name, type: 'bar', stack: 'all', data: series.y, itemStyle: { color: tones[i % tones.length], decal: decal(i % tones.length) }, barMaxWidth: 70
+    series: figure.series.map(series => ({
+      name: series.name, type: 'bar', stack: 'all', data: series.y, itemStyle: look(layers.indexOf(series.name)), barMaxWidth: 70
     }))
   };
 }

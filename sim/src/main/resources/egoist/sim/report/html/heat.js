@@ -39,7 +39,7 @@ function heatTip(figure, layer, i) {
 }
 
 function heatOption(figure, width, height, shown) {
-  const layer = layerOf(figure, shown), [low, high] = figure.range, { turned, foot } = footing(columnNames(figure), width);
+  const layer = layerOf(figure, shown), [low, high] = layer.range, { turned, foot } = footing(columnNames(figure), width);
   const beside = Math.min(width * 0.3, Math.max(...figure.rows.map(name => pen.measureText(name).width)) + 1);
   const grid = { left: beginning(beside + 40, figure.columns, turned, width), right: 8, top: 10, bottom: 54 + foot };
   const texts = cellTexts(layer, (width - grid.left - grid.right) / figure.columns.length, (height - grid.top - grid.bottom) / figure.rows.length);

@@ -45,6 +45,20 @@ class EpochLinks {
     });
   }
 
+  /** Marks the links that best-changes has listed, also where the log lacks them. Each step has the ends of its new link and of any dropped one. */
+  markSteps(steps) {
+    const find = (from, to) => this.all.find(link => link.from === from && link.to === to)
+      ?? this.all.find(link => link.from === to && link.to === from && link.back);
+    const mark = (from, to, state, step) => {
+      if (!find(from, to)) this.all.push({ from, to, cost: null, donated: false });
+      Object.assign(find(from, to), { state, step });
+    };
+    steps.forEach(([from, to, ...dropped], i) => {
+      if (dropped.length) mark(...dropped, 'dropped', i + 1);
+      mark(from, to, 'new', i + 1);
+    });
+  }
+
   inState(...states) {
     return this.all.filter(link => states.includes(link.state));
   }

@@ -1,10 +1,13 @@
 /* The page: its frame, theme and notes, the choice of a setting, and all figures of that setting. */
-/* global address, axes, byId, data, folded, make, markWideTables, offerNumbers, pointWith, root, rowsOf, select, shortly, showAnswer, showGroups,
-   showModes, showSummary, Slot, SweepMap, tableElement, text, Topology, valuesOf */
+/* global address, axes, byId, csvButton, data, folded, make, markWideTables, pointWith, root, rowsOf, select, shortly, showAnswer, showGroups,
+   showModes, showSideBySide, showSummary, Slot, SweepMap, tableElement, text, Topology, valuesOf */
 
 const distinct = key => [...new Set(data.summary.map(row => row[key]))];
 const choices = { point: distinct('point'), metric: distinct('metric'), n: distinct('n').sort((a, b) => a - b), k: distinct('k').sort((a, b) => a - b) };
-const usual = { point: choices.point[0], metric: choices.metric[0], n: choices.n[0], k: choices.k.includes(3) ? 3 : choices.k[Math.floor((choices.k.length - 1) / 2)] };
+/** The page opens where the most groups have peers. */
+const groupsAt = point => new Set(data.groups.filter(row => row.point === point).map(row => row.group)).size;
+const usual = { point: choices.point.reduce((best, point) => groupsAt(point) > groupsAt(best) ? point : best),
+  metric: choices.metric[0], n: choices.n[0], k: choices.k.includes(3) ? 3 : choices.k[Math.floor((choices.k.length - 1) / 2)] };
 const chosen = Object.fromEntries(Object.keys(choices).map(key => [key, address.pick(key, choices[key], usual[key])]));
 const slots = [...new Set(data.figures.map(figure => figure.id))].map(id => new Slot(id));
 const sweepMap = new SweepMap();
@@ -114,7 +117,8 @@ function showOrigins() {
   const used = cells[0].map((head, i) => rows.some(row => row[i]));
   byId('origins').replaceChildren(tableElement(cells.map(row => row.filter((cell, i) => used[i]))));
   const fields = ['name', 'nodes', 'form', 'unit', 'minimum', 'median', 'maximum', 'not_measured'];
-  offerNumbers('origins', {}, [[...fields, 'notes'], ...data.origins.map(row => [...fields.map(field => row[field]), row.notes.join('; ')])]);
+  byId('origins-tools').append(csvButton(() => ({ title: 'data' }),
+    () => [[...fields, 'notes'], ...data.origins.map(row => [...fields.map(field => row[field]), row.notes.join('; ')])]));
 }
 
 /** Draws everything to the room it has, in the colours of the theme. A printed sheet is always light. */
@@ -158,6 +162,7 @@ settle();
 showChoices();
 redraw();
 showFrame();
+showSideBySide();
 showAnswer(picture?.element);
 showNotes();
 showOrigins();

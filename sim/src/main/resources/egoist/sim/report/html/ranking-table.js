@@ -1,5 +1,5 @@
 /* The tables of a ranking: that of one setting, which is also a bar chart, and that of each setting's leader. */
-/* global clamp, data, make, scrollBox, text */
+/* global clamp, data, make, policyOf, scrollBox, text */
 /* exported fitRankings, leadersTable, rankingTable, typeset */
 
 const MIN_BAR_PIXELS = 80, MAX_BAR_PIXELS = 400;
@@ -38,8 +38,8 @@ function axisRow(ruler, columns) {
 }
 
 function rankingTable({ label, rows, ruler }) {
-  const { headings, heading, ofPolicies, styles } = data.answer, order = Object.values(columnOrder()).flat();
-  const line = row => make('tr', { class: row.style, style: ofPolicies && '--bar: ' + styles[row.name].color },
+  const { headings, heading } = data.answer, order = Object.values(columnOrder()).flat();
+  const line = row => make('tr', { class: row.style, style: '--bar: ' + policyOf(row.name).color },
     make('th', { scope: 'row' }, row.cells[0]), barCell(row.values, ruler), ...order.map(i => valueCell(row, i)));
   return scrollBox(heading + ' ' + label, make('table', { class: 'ranking' },
     make('thead', {}, make('tr', {}, headCell(headings[0]), ...order.map((i, place) => headCell(headings[i], place === 0 && 2)))),

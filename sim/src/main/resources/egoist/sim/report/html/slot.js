@@ -1,14 +1,14 @@
 /* A chart on the page, with its table and its downloads. */
-/* global address, barsOption, checkbox, csvButton, data, echarts, extra, folded, heatExtra, heatOption, imageButtons, inBrackets, layerOf, linesOption,
-   make, markWideTables, rulerFor, scrollBox, select, shortly, tableElement, text, toolRow, tradeOffOption, valuesOf, withHalf, withIntervalHeading */
+/* global address, barsOption, checkbox, csvButton, data, describe, echarts, extra, fittedPoints, folded, heatExtra, heatOption, imageButtons,
+   inBrackets, layerOf, linesOption, make, markWideTables, rulerFor, scrollBox, select, settingOf, tableElement, text, toolRow, tradeOffOption,
+   withHalf, withIntervalHeading */
 /* exported Slot */
 
 /** A place on the page for all figures of one kind, of which the choices pick one. */
 class Slot {
   static all = [];
 
-  /** @param setting is added to saved images and the names of files, if the title leaves it out */
-  constructor(id, setting = '') {
+  constructor(id) {
     this.id = id;
     this.title = make('h3', {});
     this.caption = make('p', {});
@@ -21,13 +21,9 @@ class Slot {
     // The chart's own legend does the same, but the keyboard cannot reach it.
     this.switches = make('div', { class: 'row switches' });
     this.legend = folded('legend.' + id, 'Show or hide series', this.switches);
-    const name = () => this.title.textContent + ' ' + setting;
-    const texts = () => ({
-      title: this.title.textContent + inBrackets(setting),
-      above: [this.caption.textContent], below: this.footnote.textContent ? [this.footnote.textContent] : []
-    });
+    const description = () => this.description();
     this.element = make('figure', { id: 'figure-' + id, hidden: true }, make('figcaption', {}, this.title, this.caption, this.pick), this.plot, this.footnote,
-      toolRow(csvButton(name, () => numbersOf(this.figure)), ...imageButtons(name, this.plot, () => this.option(), texts)),
+      toolRow(csvButton(description, () => numbersOf(this.visible())), ...imageButtons(description, this.plot, () => this.option())),
       this.details, this.legend);
     Slot.all.push(this);
   }
@@ -37,19 +33,39 @@ class Slot {
     this.figure = figure;
     this.element.hidden = !figure;
     if (!figure) return;
-    const at = Object.entries(figure.at || {}).filter(([name]) => valuesOf(name).length > 1);
     this.pick.replaceChildren(...more, ...(figure.kind === 'heat' ? [this.policyChoice(more)] : []));
-    const metric = figure.metric && valuesOf('metric').length > 1 ? figure.metric : '';
-    const setting = [metric, figure.n ? 'n = ' + figure.n : '', figure.k ? 'k = ' + figure.k : '',
-      ...at.map(([name, value]) => name + ' = ' + shortly(name, value)), this.shown].filter(Boolean).join(', ');
-    // A value stays on the line of its name.
-    this.title.textContent = figure.title + inBrackets(setting.replaceAll(' = ', '\u00a0=\u00a0'));
-    this.plot.setAttribute('aria-label', this.title.textContent + ': ' + this.names().join(', ') + '. The numbers are in the table below.');
-    this.table.setAttribute('aria-label', 'Table of ' + figure.title);
     this.legend.hidden = figure.kind === 'heat';
     this.switches.replaceChildren(...this.names().map(name => checkbox(this.isShown(name), shown => this.setShown(name, shown), name)));
+    this.refresh();
+  }
+
+  /** Follows a change of the figure or of its hidden series. */
+  refresh() {
+    const { title, caption, basis, footnotes } = this.description();
+    this.title.textContent = title;
+    this.caption.textContent = caption + ' ' + basis;
+    this.footnote.textContent = footnotes;
+    this.plot.setAttribute('aria-label', `${title}: ${this.visible().series.map(series => series.name).join(', ')}. The numbers are in the table below.`);
+    this.table.setAttribute('aria-label', 'Table of ' + title);
     this.fillTable();
     this.draw();
+  }
+
+  /** Returns the figure with only the series that the reader sees. */
+  visible() {
+    const { figure } = this;
+    return { ...figure, series: figure.kind === 'heat' ? [layerOf(figure, this.shown)] : figure.series.filter(series => this.isShown(series.name)) };
+  }
+
+  description() {
+    const figure = this.visible(), isHeat = figure.kind === 'heat';
+    const marks = { lines: figure.errorBars ? 'error bars' : 'bands', points: 'the lines through the points', heat: 'values after ±' }[figure.kind];
+    const description = describe(figure.title, { ...settingOf(figure), ...(isHeat ? { policy: this.shown } : {}) }, {
+      hidden: isHeat ? [] : this.names().filter(name => !this.isShown(name)),
+      intervals: figure.series.some(series => series.half.some(half => half !== null)) ? marks : '',
+      footnotes: (isHeat ? figure.series[0] : figure).footnotes, ofFirstSeed: figure.ofFirstSeed
+    });
+    return { ...description, caption: figure.caption + (figure.kind === 'lines' ? axisRemarks(figure, this.fitted().ruler) : '') };
   }
 
   names() {
@@ -73,15 +89,14 @@ class Slot {
   setShown(name, shown) {
     address.mark('hide.' + this.id, name, !shown);
     this.switches.querySelectorAll('input')[this.names().indexOf(name)].checked = shown;
-    this.draw();
+    this.refresh();
   }
 
-  /** Returns the figure with a y axis that the series which are not hidden fill. */
+  /** Returns the figure with axes that the series which are not hidden fill. */
   fitted() {
-    const { figure } = this, shown = figure.series.filter(series => this.isShown(series.name));
+    const { figure } = this, shown = this.visible().series;
     if (!figure.ruler || figure.distribution || shown.length === figure.series.length) return figure;
-    const pointsOf = ({ at, y, half }) => at ? [[at[1], half[1]]] : y.map((mean, i) => [mean, half[i]]);
-    const points = shown.flatMap(pointsOf).filter(([mean]) => mean !== null);
+    const points = figure.kind === 'points' ? shown.map(({ at, half }) => [at[1], half[1]]) : fittedPoints(shown, figure.axisWarmup ?? null);
     return points.length ? { ...figure, ruler: rulerFor(points), shown } : figure;
   }
 
@@ -96,9 +111,6 @@ class Slot {
   draw() {
     const { figure } = this;
     if (!figure || !this.plot.clientWidth) return;
-    this.caption.textContent = figure.caption + (figure.kind === 'lines' && this.fitted().ruler[0] > 0 ? ' The y axis does not start at 0.' : '');
-    const { footnotes = [] } = figure.kind === 'heat' ? layerOf(figure, this.shown) : figure;
-    this.footnote.textContent = footnotes.map(note => note[0].toUpperCase() + note.slice(1) + '.').join(' ');
     this.plot.style.setProperty('--more', (figure.kind === 'heat' ? heatExtra : extra)(figure, this.plot.clientWidth) + 'px');
     if (!this.chart) {
       this.chart = echarts.init(this.plot, null, { renderer: 'svg' });
@@ -112,9 +124,15 @@ class Slot {
 
   fillTable() {
     const wanted = this.details.open && this.figure;
-    this.table.replaceChildren(...(wanted ? [tableElement(tableOf(this.figure))] : []));
+    this.table.replaceChildren(...(wanted ? [tableElement(tableOf(this.visible()))] : []));
     if (wanted) markWideTables();
   }
+}
+
+/** Returns what a reader must know of the y axis of some curves. */
+function axisRemarks({ series, distribution }, [from, to]) {
+  const isCut = !distribution && series.some(({ y, half }) => y.some((mean, i) => mean + half[i] > to * 1.001));
+  return (from > 0 ? ' The y axis does not start at 0.' : '') + (isCut ? ` Values above ${text(to)} are cut off.` : '');
 }
 
 /** The numbers of a figure as rows of cells for people, header first. */

@@ -1,10 +1,10 @@
 /* Sweeps: a choice for every axis, and a map over any two of the axes, n and k. */
 /* global address, data, select, Slot */
-/* exported axes, pointWith, shortly, SweepMap, valuesOf */
+/* exported axes, pointWith, shortly, SweepMap, valueIn, valuesOf */
 
 const axes = [...new Set(data.summary.flatMap(row => Object.keys(row.at)))];
-const valuesOf = name => [...new Set(data.summary.map(row => String(name in row.at ? row.at[name] : row[name])))]
-  .sort((a, b) => a - b || 0);
+const valueIn = (row, name) => (row.at[name] ?? (['metric', 'n', 'k', 'policy'].includes(name) ? row[name] : undefined))?.toString();
+const valuesOf = name => [...new Set(data.summary.map(row => String(valueIn(row, name))))].sort((a, b) => a - b || 0);
 
 /** A value of an axis for people: a data file without its folder, where that is enough to tell it. */
 function shortly(name, value) {
@@ -44,10 +44,10 @@ class SweepMap {
     narrow('x', 'Columns ', map => map.x);
     narrow('y', 'Rows ', map => map.y);
     Object.keys(maps[0].held).forEach(name => narrow('at.' + name, name + ' ', map => map.held[name], best[name], map => shortly(name, map.held[name])));
-    const [map] = maps, held = Object.entries(map.held).map(([name, at]) => name + ' = ' + at).join(', ');
+    const [map] = maps;
     this.x = map.x;
-    this.slot.show({ ...map, id: 'sweep', kind: 'heat', xLabel: map.x, yLabel: map.y,
-      caption: `Means over the seeds; ${map.moreIsBetter ? 'more' : 'less'} is better.` + (held && ` With ${held}.`) }, ...picks);
+    this.slot.show({ ...map, id: 'sweep', kind: 'heat', title: `${map.name} over ${map.x} and ${map.y}`, at: map.held, xLabel: map.x, yLabel: map.y,
+      caption: `${map.moreIsBetter ? 'More' : 'Less'} is better. The colours span the values of this policy only.` }, ...picks);
   }
 
   choice(name, label, options, chosen) {

@@ -2,7 +2,7 @@
 /* global address, byId, clamp, color, data, echarts, make, peerTip, policyOf, root, tipStyle */
 /* exported TopologyMap */
 
-const FINGER_PIXELS = 16;
+const FINGER_PIXELS = 16, MAX_NAMED_PEERS = 100;
 /** A tooltip would hide most of a narrower map. The table below the map lists the same links. */
 const MIN_TOOLTIP_MAP_PIXELS = 700;
 
@@ -137,8 +137,24 @@ class TopologyMap {
         listed('dropped', { color: color('--quiet'), type: 'dashed' }), listed('new', { color: policyOf(run.policy).color }),
         { id: 'focus', type: 'lines', coordinateSystem: 'cartesian2d', z: 5, silent: true, data: this.focus(), symbol: ['none', 'arrow'],
           symbolSize: 9, lineStyle: { color: color('--accent'), width: 3, opacity: 1, curveness: 0.12 } },
-        { id: 'peers', type: 'scatter', z: 6, data: this.dots(many) }
+        { id: 'peers', type: 'scatter', z: 6, data: this.dots(many) },
+        this.names()
       ].map(series => ({ ...series, progressive: 0 })) // what is drawn in steps would be missing on paper and in a saved image
+    };
+  }
+
+  /** Returns the series that names the places around listed changes. Where names overlap, the ends of the listed links win. */
+  names() {
+    const { run, world } = this.topology, ends = new Set(run.steps.flat());
+    const others = ends.size && run.n <= MAX_NAMED_PEERS ? world.names.keys() : [];
+    return {
+      id: 'names', type: 'scatter', z: 8, silent: true, itemStyle: { color: 'transparent', opacity: 1 }, labelLayout: { hideOverlap: true },
+      label: { show: true, position: 'top', formatter: '{b}', color: color('--ink'), textBorderColor: color('--paper'), textBorderWidth: 3 },
+      // ECharts keeps the label of the larger symbol.
+      data: [...new Set([...ends, ...others])].map(peer => ({
+        name: world.names[peer] || String(peer), value: [world.x[peer], world.y[peer]], symbolSize: ends.has(peer) ? 8 : 6,
+        label: { fontWeight: ends.has(peer) ? 'bold' : 'normal' }
+      }))
     };
   }
 

@@ -14,6 +14,10 @@ function peerName({ world }, peer) {
 
 /** Counts as timeseries.csv does: a two-way link once, and only the peer that opened it. */
 function epochStory({ run, links, epoch, first, last }) {
+  if (run.steps.length && epoch === last) {
+    const dropped = links.inState('dropped').length;
+    return `After the listed changes: ${counted(links.inState('new').length, 'new link')}${dropped ? ` and ${dropped} dropped` : ''}.`;
+  }
   if (last === first) return 'The links at the end of the run.';
   const step = run.sampled ? 'Sample' : 'Epoch', head = `${step} ${epoch} of ${last}${inBrackets(run.times[epoch])}: `;
   if (epoch === first) return head + (first ? 'the first links in this page.' : 'the initial links.');
@@ -53,8 +57,9 @@ function peerTip(topology, peer) {
 }
 
 function linkNumbers({ run, world }, links) {
-  return [['peer', 'neighbour', 'peer name', 'neighbour name', 'cost' + inBrackets(unitOf(run.metric)), 'donated', 'state'],
-    ...links.map(link => [link.from, link.to, world.names[link.from], world.names[link.to], link.cost, Number(link.donated), link.state])];
+  const step = cell => run.steps.length ? [cell] : [];
+  return [['peer', 'neighbour', 'peer name', 'neighbour name', 'cost' + inBrackets(unitOf(run.metric)), 'donated', 'state', ...step('step')],
+    ...links.map(link => [link.from, link.to, world.names[link.from], world.names[link.to], link.cost, Number(link.donated), link.state, ...step(link.step)])];
 }
 
 /** Returns the elements that list the links of the followed peer. */
@@ -65,13 +70,13 @@ function followedElements(topology) {
   return !links.length ? [story] : [story,
     scrollBox('Links of ' + title, tableElement([['link to', 'cost' + inBrackets(unitOf(topology.run.metric)), 'state'],
       ...links.map(link => [peerName(topology, link.to), text(link.cost), stateText(link)])])),
-    toolRow(csvButton(() => topology.title() + ' ' + title, () => linkNumbers(topology, links)))];
+    toolRow(csvButton(() => topology.description('Links of peer ' + peer), () => linkNumbers(topology, links)))];
 }
 
 /** Returns the changes of the epoch as rows of cells, without the columns that say nothing. */
 function changeRows(topology, changes, format) {
   const unit = inBrackets(unitOf(topology.run.metric));
-  const list = links => links.map(link => link.to + (link.donated ? '*' : '') + inBrackets(link.cost === null ? '' : text(link.cost, 3))).join(', ');
+  const list = links => links.map(link => (format && topology.world.names[link.to] || link.to) + (link.donated ? '*' : '') + inBrackets(link.cost === null ? '' : text(link.cost, 3))).join(', ');
   const columns = [
     ['peer', change => format ? peerName(topology, change.peer) : change.peer], ['cause', change => CAUSES[change.cause]],
     ['dropped links' + unit, change => list(change.dropped)], ['new links' + unit, change => list(change.opened)],
@@ -92,5 +97,5 @@ function changeElements(topology) {
     changes[0].cause in CAUSES ? 'A mean path includes a penalty for each unreachable peer.' : "With 'history: true', history.csv.gz has the cause of each change."
   ];
   return [scrollBox('Changes of links', tableElement(shown)), make('p', { class: 'quiet' }, notes.filter(Boolean).join(' ')),
-    toolRow(csvButton(() => topology.title() + ' changes', () => changeRows(topology, changes, null)))];
+    toolRow(csvButton(() => topology.description('Changes'), () => changeRows(topology, changes, null)))];
 }

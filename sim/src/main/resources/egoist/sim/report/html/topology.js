@@ -1,6 +1,6 @@
 /* The section on the overlay: which policy, epoch, links and peer the reader has chosen. */
-/* global address, byId, changeElements, checkbox, clamp, csvButton, data, degreeFigure, EpochLinks, epochStory, folded, followedElements,
-   imageButtons, isIn, linkNumbers, make, markWideTables, parseEntry, policyOf, ranked, sampleOf, sampleStory, select, Slot, TopologyMap */
+/* global address, byId, changeElements, checkbox, clamp, csvButton, data, degreeFigure, describe, EpochLinks, epochStory, folded, followedElements,
+   imageButtons, isIn, linkNumbers, make, markWideTables, parseEntry, policyOf, ranked, sampleOf, sampleStory, select, settingOf, Slot, TopologyMap */
 /* exported Topology */
 
 /** All links are drawn if they are at most so many. More would be a mass of lines, so a sample is drawn. */
@@ -19,8 +19,8 @@ class Topology {
     this.details = Object.assign(folded('changes', 'Changes of links', this.changes), { id: 'rewired' });
     this.details.addEventListener('toggle', () => this.fillTables());
     byId('epochs').append(this.back, this.slider, this.next);
-    byId('map-tools').append(...this.map.buttons(), csvButton(() => this.title(), () => linkNumbers(this, this.links.all)),
-      ...imageButtons(() => this.title(), this.map.element, () => this.map.option(), () => this.imageTexts()));
+    byId('map-tools').append(...this.map.buttons(), csvButton(() => this.description(), () => linkNumbers(this, this.links.inState(...this.states()))),
+      ...imageButtons(() => ({ ...this.description(), caption: byId('epoch-text').textContent, key: this.map.key() }), this.map.element, () => this.map.option()));
     byId('topology-view').append(this.details);
     byId('topology').append(this.degrees.element);
   }
@@ -65,7 +65,8 @@ class Topology {
     this.world = data.worlds.find(world => world.point === this.run.point && world.n === this.run.n && world.seed === this.run.seed);
     this.log = this.run.log.map(parseEntry);
     this.first = this.log[0].epoch;
-    this.last = Math.max(this.first, this.run.times.length - 1);
+    // Nothing happens after the listed changes.
+    this.last = this.run.steps.length ? this.log.at(-1).epoch : Math.max(this.first, this.run.times.length - 1);
     Object.assign(this.slider, { min: this.first, max: this.last });
     this.find.max = this.run.n - 1;
     byId('epochs').hidden = this.last === this.first;
@@ -82,6 +83,7 @@ class Topology {
   go(epoch) {
     this.epoch = clamp(epoch, this.first, this.last);
     this.links = new EpochLinks(this.log, this.epoch);
+    if (this.epoch === this.last) this.links.markSteps(this.run.steps);
     this.slider.value = this.epoch;
     // A button with the attribute disabled would lose the keyboard's focus.
     this.back.setAttribute('aria-disabled', this.epoch === this.first);
@@ -125,17 +127,11 @@ class Topology {
       .filter(({ ends }) => ends.length).map(({ step, ends: [from, to] }) => ({ step, from, to }));
   }
 
-  title() {
-    return `links of ${this.run.policy} n ${this.run.n} k ${this.run.k} ${this.run.point} epoch ${this.epoch}`;
-  }
-
-  /** Returns what a saved image of the map must say. */
-  imageTexts() {
-    const { policy, metric, n, k, point } = this.run;
-    return {
-      title: `Links of ${policy} (${[metric, 'n = ' + n, 'k = ' + k, point].filter(Boolean).join(', ')})`,
-      above: [byId('epoch-text').textContent], key: this.map.key(), below: []
-    };
+  /** Returns the description of the map, or of one of its tables. */
+  description(table = '') {
+    const { policy, sampled } = this.run, time = this.last > this.first ? ` at ${sampled ? 'sample' : 'epoch'} ${this.epoch}` : '';
+    const hidden = ['kept', 'new', 'dropped'].filter(state => !table && !this.states().includes(state)).map(state => state + ' links');
+    return describe((table || 'Links') + ' of ' + policy + time, settingOf(this.run), { hidden, ofFirstSeed: true });
   }
 
   update() {

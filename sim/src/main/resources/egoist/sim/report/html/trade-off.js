@@ -1,5 +1,5 @@
 /* The chart of a ranking's outcome against the traffic that each value needs for it. */
-/* global axis, below, breakMark, clamp, color, data, legend, make, pen, symbolOf, text, tipStyle, withHalf */
+/* global axis, below, breakMark, clamp, color, legend, make, pen, policyOf, symbolOf, text, tipStyle, withHalf */
 /* exported tradeOffOption */
 
 /** Grid lines at 1, 2 and 5 times the powers of ten, which a logarithmic axis of ECharts cannot label. */
@@ -49,19 +49,27 @@ function nameOffsets({ from, to, ruler: [min, max] }, points, segments, width, h
 
 function pointSeries(chart, point, offset) {
   const { name, at: [x, y], half: [across, up], competes } = point;
-  const own = data.answer.styles[name], style = { color: own.color, opacity: competes ? 1 : 0.35 };
+  const own = policyOf(name), style = { color: own.color, opacity: competes ? 1 : 0.35 };
   const tip = () => make('div', { class: 'tip' }, make('b', {}, name),
     make('div', {}, chart.xLabel + ': ' + withHalf(x, across)), make('div', {}, chart.yLabel + ': ' + withHalf(y, up)));
   return [
     {
       name, type: 'scatter', z: 4, symbol: symbolOf(own), symbolSize: 12, itemStyle: style, data: [[x, y]], tooltip: { formatter: tip },
-      label: { show: Boolean(offset), position: 'inside', offset, color: color('--ink'), opacity: 1, fontFamily: 'sans-serif', formatter: () => name }
+      label: { show: Boolean(offset), position: 'inside', offset, color: color('--ink'), backgroundColor: color('--panel'), opacity: 1,
+        fontFamily: 'sans-serif', formatter: () => name }
     },
     ...intervalBars(chart, point).map(ends => ({ name, type: 'line', silent: true, symbol: 'none', lineStyle: style, data: ends }))
   ];
 }
 
-function tradeOffOption(chart, width, height) {
+/** Returns the ends of the x axis for some points. The rule is that of TradeOff.java. */
+function spanOf(points) {
+  const xs = points.map(point => point.at[0]), low = Math.min(...xs), high = Math.max(...xs), margin = Math.max(1.2, Math.sqrt(5 * low / high));
+  return { from: low / margin, to: high * margin };
+}
+
+function tradeOffOption(whole, width, height) {
+  const chart = whole.shown ? { ...whole, ...spanOf(whole.shown) } : whole;
   const hidden = { show: false }, names = chart.points.map(point => point.name), [min, max, interval] = chart.ruler;
   const grid = { left: 66, right: 20, top: 1.1 * below(names, width - 10, 12), bottom: 44 }, shown = chart.shown ?? chart.points;
   const lines = chart.lines.map(line => line.flatMap(name => shown.filter(point => point.name === name)).map(point => point.at));

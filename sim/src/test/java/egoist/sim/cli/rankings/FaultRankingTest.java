@@ -62,10 +62,10 @@ class FaultRankingTest {
                 Run.egoist(run(keys, "--details")).out(),
                 Run.egoist(run(keys, "--format=markdown")).out().replace("\\", ""),
                 Run.egoist("compare", results).out(),
-                Run.egoist("compare", results, results).out(),
-                Files.readString(folder.resolve("r/report.html")))) {
+                Run.egoist("compare", results, results).out())) {
             assertTrue(text.replaceAll("\\s+", " ").contains(line), line);
         }
+        assertTrue(Files.readString(folder.resolve("r/report.html")).contains("fault 2: at 2m, " + effect));
     }
 
     @Test

@@ -325,7 +325,7 @@ class ReportInBrowserTest {
         BufferedImage picture = ImageIO.read(new ByteArrayInputStream(plot.getScreenshotAs(OutputType.BYTES)));
         List<?> fields = (List<?>) run("""
                 const slot = sweepMap.slot, figure = slot.figure, series = figure.series.find(s => s.name === slot.shown);
-                const all = figure.series.flatMap(s => s.z), low = Math.min(...all), high = Math.max(...all);
+                const low = Math.min(...series.z), high = Math.max(...series.z);
                 const scale = slot.chart.getOption().visualMap[0].inRange.color;
                 return series.x.map((x, i) => {
                   const row = data.summary.find(r => r.policy === slot.shown && r.k === 2 && r.at['game.epochs'] === figure.columns[x]
