@@ -93,7 +93,7 @@ public final class OverlayWatch implements NodeListener {
         boolean knowsAllLinks = view.knowsAllLinks();
         if (last != null) {
             String self = view.status().id();
-            compare(now, knewAllLinks && knowsAllLinks ? origin -> true : self::equals);
+            compare(snapshot, now, knewAllLinks && knowsAllLinks ? origin -> true : self::equals);
         }
         knewAllLinks = knowsAllLinks;
         names = labels;
@@ -113,7 +113,7 @@ public final class OverlayWatch implements NodeListener {
         policies = now;
     }
 
-    private void compare(Map<String, Set<String>> now, Predicate<String> known) {
+    private void compare(OverlaySnapshot snapshot, Map<String, Set<String>> now, Predicate<String> known) {
         Set<String> origins = new TreeSet<>(wirings.keySet());
         origins.addAll(now.keySet());
         for (String origin : origins) {
@@ -125,10 +125,15 @@ public final class OverlayWatch implements NodeListener {
                 String text = name(origin)
                         + listed(" links to ", gained)
                         + (gained.isEmpty() || lost.isEmpty() ? "" : ",")
-                        + listed(" drops ", lost);
+                        + listed(isAlive(origin, snapshot) ? " drops " : " has lost its links to ", lost);
                 feed.add(Instant.now(), "wiring", origin, name(origin), gained, lost, text);
             }
         }
+    }
+
+    private static boolean isAlive(String id, OverlaySnapshot snapshot) {
+        int at = snapshot.position(id);
+        return at >= 0 && snapshot.vertices().get(at).alive();
     }
 
     private static List<String> difference(Set<String> of, Set<String> without) {

@@ -284,7 +284,8 @@
         const members = [self, ...way.relays.map(relay => relay.id), way.to.id];
         members.slice(1).forEach((to, index) => add(members[index], to));
       } else if (way.relay) {
-        const first = (graph.nodes.find(node => node.id === way.relay.id) || {}).rttMicros;
+        const delay = graph.metric === "delay" && members.get(way.relay.id)?.cost; // with a partial view, the latest ping may be old
+        const first = delay ? 2 * delay : byId.get(way.relay.id)?.rttMicros;
         add(self, way.relay.id, first);
         add(way.relay.id, way.to.id, way.rttMicros - first);
       } else {

@@ -3,13 +3,30 @@ package egoist.node.monitor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import egoist.node.view.FakeNode;
+import egoist.node.view.Member;
 import egoist.node.view.NodeEvent;
 import egoist.protocol.PeerRecipe;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class OverlayWatchTest {
+    @Test
+    void aFailedMemberDoesNotDropItsLinksButLosesThem() {
+        FakeNode node = new FakeNode(3).wire(1, List.of(0), 9_000).wire(2, List.of(0), 9_000);
+        EventFeed feed = new EventFeed(10);
+        OverlayWatch watch = new OverlayWatch(node, feed);
+        watch.look(new SnapshotCache(node).now());
+        node.state(2, Member.State.FAILED);
+        node.wire(1, List.of(), 0).wire(2, List.of(), 0);
+        watch.look(new SnapshotCache(node).now());
+        assertEquals(
+                Set.of("n1 drops n0", "n2 has lost its links to n0"),
+                feed.after(0, 9).stream().map(EventFeed.Entry::text).collect(Collectors.toSet()));
+    }
+
     @Test
     void aChangeOfPolicyOrDegreeIsOneEvent() {
         FakeNode node = FakeNode.ring(5);
