@@ -29,7 +29,10 @@ final class CostCollector {
     private static final long TIMEOUT_NANOS = 3_000_000_000L;
     private static final long FRESH_NANOS = 5_000_000_000L;
 
-    /** The maximum number of requests to a member that is reached only through relays, which drop excess messages. */
+    /**
+     * The maximum number of requests to a member that is reached only through relays, which drop excess messages, or that
+     * has a partial view. The latter may first need a connection, and must ping all others.
+     */
     private static final int MAX_ATTEMPTS = 3;
 
     private record Asked(int answersDue, long sinceNanos, int attempt) {}
@@ -77,7 +80,7 @@ final class CostCollector {
         Map.copyOf(asked).forEach((member, question) -> {
             if (System.nanoTime() - question.sinceNanos > TIMEOUT_NANOS) {
                 asked.remove(member);
-                if (question.attempt < MAX_ATTEMPTS && transport.isDistant(member)) {
+                if (question.attempt < MAX_ATTEMPTS && (transport.isDistant(member) || transport.hasPartialView())) {
                     ask(member, question.attempt + 1);
                 }
             }
