@@ -36,6 +36,7 @@ ROOT = Path(__file__).resolve().parent.parent
 BLOCK = re.compile(r"(?ms)^(?:<!-- ([^\n]*) -->\n)?```(\w*)\n(.*?)^```$")
 COMMAND = re.compile(r"(?m)^(\w+)\$ (.*)\n((?:(?!\w+\$ ).*\n)*)")
 TIMEOUT_SECONDS = 600
+STARTS = 4
 
 # The only changes to commands, apart from ports. They shorten what would take many minutes, or avoid a download.
 SHORTENED = {
@@ -45,6 +46,7 @@ SHORTENED = {
     "--set peers=1000 --set seeds=1": "--set peers=40 --set seeds=1 --set speed-up=10 --set warmup=8m --set duration=10m --out live",
     "DefinitionBenchmark": "DefinitionBenchmark -p peers=50 -wi 0 -i 1 -r 100ms",
     "java -jar": "java -Djmh.ignoreLock=true -jar",
+    "--set peers=2000": "--set peers=100",
     "sim run planetlab": "sim run planetlab --set network.latency=geographic",
 }
 
@@ -239,9 +241,10 @@ def readme(reader: Reader, text: str) -> None:
     runs(reader, "bounded-best-response")
 
     reader.folders["server"] = ROOT
-    build, benchmark, paper = BLOCK.findall(core)[0][2].splitlines()
+    build, benchmark, original, paper = BLOCK.findall(core)[0][2].splitlines()
     require(build == "./mvnw -DskipTests package", f"the benchmark needs another build than CI has made: {build}")
     require("us/op" in reader.run("server", benchmark), "the benchmark measures nothing")
+    require("best-response-one-swap" in reader.run("server", original), "the original client's algorithm does not run")
     wins = re.search(r"(?m)^best-response( +\S+\*){7}", reader.run("server", paper))
     require(wins is not None, "the paper's result does not repeat")
 
@@ -273,11 +276,17 @@ def stop_trial(nodes: subprocess.Popen[bytes]) -> None:
 
 
 def improve(reader: Reader, text: str) -> None:
-    """Follows the loop on one machine. Its figures depend on the machine's load, so only the verdicts are checked."""
+    """Follows the loop on one machine. Its figures depend on the machine's load, so only the verdicts are checked.
+    Random links can happen to be good, or a busy machine can hide the gain, so the nodes get several starts."""
     start, ask, shown = (block[2].strip() for block in BLOCK.findall(text))
-    nodes = start_trial(reader, start)
-    answer = reader.run("server", ask).splitlines()
-    require(answer[0] in shown and "egoist node deploy" in answer[-1], "the answer is another:\n" + "\n".join(answer))
+    for _ in range(STARTS):
+        nodes = start_trial(reader, start)
+        eventually("the round trips", lambda: re.search("all round trips are measured|still above the emulated", reader.read("printed")) is not None)
+        answer = reader.run("server", ask).splitlines()
+        if answer[-1] == shown.splitlines()[-1]:
+            break
+        stop_trial(nodes)
+    require(answer[0] in shown and answer[-1] == shown.splitlines()[-1], "the answer is another:\n" + "\n".join(answer))
     reader.run("server", answer[-1].strip())
     eventually("the advice to keep the new policy", lambda: "Keep what runs" in reader.run("server", ask))
     stop_trial(nodes)

@@ -1,5 +1,5 @@
 /**
- * The peer that real nodes run, and that the simulator runs by default. This peer has a <em>full view</em>: it knows
+ * The peer that real nodes and the simulator run by default. This peer has a <em>full view</em>: it knows
  * all members of the overlay, and learns their links through a link-state protocol. Start reading at {@link Peer},
  * which has the peer's inputs and event handlers. The program that runs the peer, called its <em>driver</em>, receives
  * the outputs through {@link egoist.protocol.Environment}.
