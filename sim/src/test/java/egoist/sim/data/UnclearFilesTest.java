@@ -67,6 +67,8 @@ class UnclearFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{'graph': {" + RING + "}}", """
+            {'nodes': [{'id': 1}, {'id': 2}, {'id': 3}], 'edges': [{'from': 1, 'to': 2, 'delay': 2},
+              {'from': 2, 'to': 3, 'delay': 2}, {'from': 3, 'to': 1, 'delay': 2}]}""", """
             Creator 'yFiles' graph [ directed 1 node [ id 0 ] node [ id 1 ] node [ id 2 ] edge [ source 0 target 1 delay 2 ]
               edge [ source 1 target 2 delay 2 ] edge [ source 2 target 0 delay 2 ] ]"""})
     void aDirectionThatStaysUnclearNeedsASetting(String text) throws IOException {

@@ -87,12 +87,16 @@ final class GraphFile {
                 links.columns(),
                 usual.map(titles -> selection.withDefaultEnds(titles.get(0), titles.get(1)))
                         .orElse(selection));
-        // NetworkX, D3 and NetJSON leave out that a graph is undirected. The ends node1 and node2 have no order.
-        if (format.id().equals("json")
-                && tables.directedByDefault == null
-                && tables.doubt.isEmpty()
-                && (usual.isPresent() || !EndRole.namesBothEnds(Column.labels(ends.all()), 1))) {
-            tables.directedByDefault = false;
+        if (format.id().equals("json") && tables.directedByDefault == null && tables.doubt.isEmpty()) {
+            // NetworkX, D3 and NetJSON leave out that a graph is undirected. The ends node1 and node2 have no order.
+            if (usual.isPresent() || !EndRole.namesBothEnds(Column.labels(ends.all()), 1)) {
+                tables.directedByDefault = false;
+            } else {
+                // vis.js calls the ends 'from' and 'to' even if a link has no direction.
+                tables.doubt = "has no key 'directed', without which its links from '"
+                        + PairListReader.displayName(ends.from()) + "' to '" + PairListReader.displayName(ends.to())
+                        + "' may be directed or not";
+            }
         }
         this.nodeTable = tables.nodes.build();
         Records table = Records.ofBuilt(nodeTable, format.id(), Selection.AUTO);
