@@ -14,6 +14,7 @@ today: true
 today-changes: 10    # for other software's links, list the ten best new ones
 today-new-k: 6       # without any links, study the k that 'egoist node invite' gives a new overlay
 game: {epochs: 0}    # each simulation ends when its cost has settled
+protocol: {defaults: node}    # each policy runs as on a node, with the ring that repairs a split overlay
 seeds: 10
 seed: 1
 network:

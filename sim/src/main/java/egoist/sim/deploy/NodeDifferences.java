@@ -17,15 +17,18 @@ import java.util.List;
 public final class NodeDifferences {
     private NodeDifferences() {}
 
-    /** Returns the differences for a scenario that sets {@code protocol.defaults: node}. */
+    /**
+     * Returns the differences for a scenario that sets {@code protocol.defaults: node}. The study of a real overlay
+     * gives them with its recommendation instead.
+     */
     public static List<String> notes(Scenario scenario) {
-        if (!asksForNodes(scenario)) {
+        if (!asksForNodes(scenario) || scenario.predictsNodes()) {
             return List.of();
         }
         List<String> notes = new ArrayList<>();
 
         for (Scenario.Chosen<WiringPolicy> entry : scenario.policies()) {
-            for (int k : entry.label().equals(PresentOverlay.TODAY) ? List.<Integer>of() : scenario.degrees()) {
+            for (int k : scenario.degrees()) {
                 of(entry.name(), entry.made(), k, scenario)
                         .forEach(difference -> notes.add(entry.label() + " " + difference));
             }

@@ -23,13 +23,14 @@ final class RingLinks {
 
     /**
      * Returns a model of another system without the ring, unless its entry sets {@code ring} or its own rules cannot keep
-     * an overlay connected.
+     * an overlay connected. Nodes keep the ring, and so does a study that predicts them.
      * With partial views there is no ring, and a peer donates a link only to heal a partition, which no model does itself.
      */
     static Scenario.Chosen<WiringPolicy> byDefault(
             Scenario scenario, Scenario.Chosen<WiringPolicy> choice, int k, int peers) {
         WiringPolicy policy = choice.made();
         return !scenario.partialViews()
+                        && !scenario.predictsNodes()
                         && PolicyProfile.orOwn(choice.name()).has(PolicyProfile.Trait.OTHER_SYSTEM)
                         && RingSetting.isDispensable(policy, policy.degree(k, peers))
                 ? new Scenario.Chosen<>(choice.selection(), new RingSetting(policy, false))

@@ -289,6 +289,12 @@ public record Scenario(
         return !simulated() && game().large(size);
     }
 
+    /** Returns whether this is the study of a real overlay, in which each policy must run as it would on the nodes. */
+    public boolean predictsNodes() {
+        return setting(PresentOverlay.TODAY).equals("true")
+                && setting("protocol.defaults").equals("node");
+    }
+
     /** Returns whether peers exchange messages and each knows only a sample of the members. */
     public boolean partialViews() {
         return simulated && protocol.choice("view").equals("partial");

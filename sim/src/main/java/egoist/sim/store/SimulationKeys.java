@@ -118,7 +118,7 @@ public final class SimulationKeys {
                 text.append(setting.path()).append('=').append(setting.value()).append('\n');
             }
         }
-        return text + (scenario.keepsHistory() ? "history\n" : "");
+        return text + (scenario.keepsHistory() ? "history\n" : "") + (scenario.predictsNodes() ? "nodes\n" : "");
     }
 
     /**

@@ -1,5 +1,10 @@
 package egoist.sim.cli.rankings;
 
+import egoist.sim.measure.Measured;
+import java.util.stream.Collectors;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,10 +30,14 @@ class WhatIfOnNodesTest extends WhatIfRuns {
     /** The share by which the paths may be longer than promised. Four seeds of one policy differ by about as much. */
     private static final double TOLERANCE = 0.1;
 
+    /** The present links decide whether the policies for two-way links are studied. Nodes round an odd k down for those. */
     @ParameterizedTest
-    @ValueSource(ints = {2, 3, 4, 5, 6, 7, 8})
-    void everyPolicyThatCanBeRecommendedKeepsItsPromise(int k) throws IOException {
-        whatIf(overlay(10, k, false), "--set=seeds=4");
+    @CsvSource({
+        "2, false, 6", "3, false, 6", "4, false, 7", "5, false, 7", "6, false, 7", "7, false, 7", "8, false, 7",
+        "2, true, 2", "4, true, 3", "6, true, 3", "8, true, 3"
+    })
+    void everyPolicyThatCanBeRecommendedKeepsItsPromise(int k, boolean bothWays, int policies) throws IOException {
+        whatIf(overlay(10, bothWays ? k / 2 : k, bothWays), "--set=seeds=4");
         List<JsonNode> deployable = ResultFolder.open(folder.resolve("out"))
                 .manifest()
                 .at("/today/rows")
@@ -38,7 +47,7 @@ class WhatIfOnNodesTest extends WhatIfRuns {
         int checked = 0;
         for (Summary.Row promised : rows()) {
             if (!promised.policy().equals("full-mesh") && deployable.stream().anyMatch(row -> names(row, promised))) {
-                Summary.Row real = deployed(promised);
+                Summary.Row real = deployed(promised, bothWays);
                 assertTrue(
                         real.cost().mean() < (1 + TOLERANCE) * promised.cost().mean(),
                         promised.treatment() + " promised " + promised.cost() + ", and got " + real.cost());
@@ -46,7 +55,21 @@ class WhatIfOnNodesTest extends WhatIfRuns {
                 checked++;
             }
         }
-        assertEquals(k < 4 ? 6 : 7, checked);
+        assertEquals(policies, checked);
+    }
+
+    /** Only a simulation that may build the ring counts its links. */
+    @Test
+    void aModelOfAnotherSystemHasTheRingOfANode() throws IOException {
+        for (boolean today : List.of(true, false)) {
+            whatIf(overlay(10, 4, false), "--set=policies=close-random,bitcoin", "--set=k=4", "--set=today=" + today, "--force");
+            assertEquals(
+                    today ? Set.of("close-random", "bitcoin") : Set.of(),
+                    ResultFolder.open(folder.resolve("out")).measureMeans().stream()
+                            .filter(mean -> mean.measure().equals(Measured.RING_LINKS))
+                            .map(mean -> mean.treatment().policy())
+                            .collect(Collectors.toSet()));
+        }
     }
 
     private static boolean names(JsonNode fact, Summary.Row row) {
@@ -55,13 +78,13 @@ class WhatIfOnNodesTest extends WhatIfRuns {
     }
 
     /** A node has the ring unless its entry turns it off, whereas a scenario omits it for models of other systems. */
-    private Summary.Row deployed(Summary.Row row) throws IOException {
+    private Summary.Row deployed(Summary.Row row, boolean bothWays) throws IOException {
         String entry = row.policy().equals("close-random") ? "{policy: close-random, ring: true}" : row.policy();
         Path scenario = Files.writeString(folder.resolve("nodes.yaml"), """
             {mode: protocol, protocol: {defaults: node}, warmup: 12m, duration: 14m, penalty: none, peers: all, seeds: 4,
-             network: {latency: {model: matrix, file: mine.csv}}, start: {file: mine.links.csv, links: one-way},
+             network: {latency: {model: matrix, file: mine.csv}}, start: {file: mine.links.csv, links: %s},
              k: %d, policies: [%s]}
-            """.formatted(row.degree(), entry));
+            """.formatted(bothWays ? "both-ways" : "one-way", row.degree(), entry));
         Path out = folder.resolve("nodes");
         Run.egoist("run", scenario.toString(), "--only=policy=" + row.policy(), "--out=" + out)
                 .expect(0);
