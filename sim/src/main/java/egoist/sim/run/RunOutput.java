@@ -104,9 +104,8 @@ public final class RunOutput {
                             columns);
         }
         ComparisonResult ranking = result.orElseThrow();
-        String further = ranking.isDefault()
-                ? furtherTables()
-                : ModeTables.ofLive(run.modes(), ranking.comparison().by(), columns);
+        // A sweep prints one table.
+        String further = ranking.isDefault() && ranking.settings().size() == 1 ? furtherTables() : "";
         return Paragraphs.blocks(
                 table.get().brief(false, columns),
                 further,
@@ -129,7 +128,7 @@ public final class RunOutput {
     public String markdown() {
         return table.map(each -> each.print(true, true, details, columns))
                         .orElseGet(() -> NO_RANKING + RankingTable.belowMarkdown(rankingNotes()))
-                + ModeTables.of(run.modes(), ResultTable.Format.MARKDOWN, columns)
+                + (details ? ModeTables.of(run.modes(), ResultTable.Format.MARKDOWN, columns) : "")
                 + changes.markdown()
                 + advice.map(AdviceText::markdown).orElse("")
                 + noVerdict.map(why -> "\n" + why + "\n").orElse("");
@@ -147,12 +146,8 @@ public final class RunOutput {
         return ResultTable.json(rows, fields);
     }
 
-    /** Returns the tables of the groups, of the measures and of the modes. A sweep leaves the first two to {@code --details}. */
+    /** Returns the tables of the groups, of the measures and of the modes. */
     private String furtherTables() {
-        String modes = ModeTables.of(run.modes(), ResultTable.Format.TABLE, columns);
-        if (!details && result.filter(each -> each.settings().size() > 1).isPresent()) {
-            return modes;
-        }
         List<MeasureSummary.Row> measures = run.measures(reference).stream()
                 .filter(row -> details
                         || !Outcomes.find(row.measure())
@@ -162,6 +157,6 @@ public final class RunOutput {
         return Paragraphs.blocks(
                 GroupTable.of(GroupSummary.shown(new ResultFolder(run.directory())), details, columns),
                 MeasureTable.of(measures, columns),
-                modes);
+ModeTables.of(run.modes(), ResultTable.Format.TABLE, columns));
     }
 }

@@ -231,7 +231,7 @@ public final class RankingTable {
     public String print(boolean markdown, boolean whole, boolean details, int width) {
         if (markdown) {
             return paragraphs(List.of(text.line("", Integer.MAX_VALUE)))
-                    + table(result.entries().toList(), varied()).markdown() + "\n"
+                    + withModeRatios(table(result.entries().toList(), varied())).markdown() + "\n"
                     + paragraphs(details ? faults.all() : faults.brief())
                     + notes(notes.texts(details), true, width)
                     + paragraphs(conclusion())
@@ -302,7 +302,7 @@ public final class RankingTable {
         List<String> dispensable = dispensable();
         List<OutputTable<ComparisonResult.Entry>> tables = IntStream.rangeClosed(0, dispensable.size())
                 .mapToObj(count -> dispensable.subList(0, count))
-                .map(omitted -> table(rows, varied(), heading -> !omitted.contains(heading)))
+                .map(omitted -> withModeRatios(table(rows, varied(), heading -> !omitted.contains(heading))))
                 .toList();
         // The first of those columns is not worth a second line of headings.
         return tables.get(0).fitsOneLineOfHeadings(width)
@@ -312,6 +312,11 @@ public final class RankingTable {
                         .filter(table -> table.fits(width))
                         .findFirst()
                         .orElse(tables.get(dispensable.size()));
+    }
+
+    private OutputTable<ComparisonResult.Entry> withModeRatios(OutputTable<ComparisonResult.Entry> table) {
+        ModeRatios.of(result).ifPresent(ratios -> table.add(ratios.heading(), ratios::cell));
+        return table;
     }
 
     /** Returns the columns that a terminal may lose, starting with the one that says least. */

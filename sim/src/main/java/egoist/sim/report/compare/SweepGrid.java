@@ -1,5 +1,6 @@
 package egoist.sim.report.compare;
 
+import java.util.stream.Collectors;
 import egoist.cli.Columns;
 import egoist.io.TextWidth;
 import egoist.sim.report.Paragraphs;
@@ -45,7 +46,7 @@ record SweepGrid(ComparisonResult result, String axis, RankingColumns columns) {
     }
 
     private Columns table(Form form) {
-        Columns table = new Columns(row(form, "", setting -> ">", column -> ">"));
+        Columns table = new Columns(row(form, "", setting -> ">", ratios -> ">", column -> ">"));
         cells(form).forEach(table::row);
         return table;
     }
@@ -58,6 +59,7 @@ record SweepGrid(ComparisonResult result, String axis, RankingColumns columns) {
         rows.add(row(form,
                 result.comparison().among() + " \\ " + axis,
                 setting -> setting.at().get(axis) + " ",
+ModeRatios::heading,
                 columns::heading));
         for (String name :
                 result.entries().map(ComparisonResult.Entry::name).distinct().toList()) {
@@ -69,14 +71,16 @@ record SweepGrid(ComparisonResult result, String axis, RankingColumns columns) {
                                     cell.apply(entry) + mark(entry.verdict()).charAt(0))
                             .findAny()
                             .orElse(""),
+ratios -> result.entries().filter(entry -> entry.name().equals(name)).map(ratios::cell).collect(Collectors.joining()),
                     column -> range(name, column)));
         }
         return rows;
     }
 
-    private String[] row(Form form, String first, Function<ComparisonResult.Setting, String> cell, Function<ExtraColumns, String> last) {
+    private String[] row(Form form, String first, Function<ComparisonResult.Setting, String> cell, Function<ModeRatios, String> ratio, Function<ExtraColumns, String> last) {
         List<String> row = new ArrayList<>(List.of(first));
         result.settings().stream().map(cell).forEach(row::add);
+        ModeRatios.of(result).map(ratio).ifPresent(row::add);
         if (result.entries().anyMatch(entry -> entry.candidate().mean(ExtraColumns.DELIVERED) < 100)) {
             row.add(last.apply(ExtraColumns.DELIVERED));
         }

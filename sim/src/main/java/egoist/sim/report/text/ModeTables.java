@@ -31,26 +31,7 @@ public final class ModeTables {
 
     /** Returns the table in a format for people, ending in a newline; empty for other formats and for one mode. */
     public static String of(ModeSummary summary, ResultTable.Format format, int columns) {
-        return of(summary, summary.main(), format, columns);
-    }
-
-    /**
-     * Returns the table of one result if the run includes mode {@code live}, whose agreement with the simulation is
-     * shown with the ranking. Otherwise returns an empty string.
-     */
-    public static String ofLive(ModeSummary summary, String figure, int columns) {
-        // A time to recover is only a lower bound where seeds stayed split.
-        List<String> shown = figure.equals(RecoveryMeasures.RECOVERY)
-                ? List.of(figure, RecoveryMeasures.UNRECOVERED)
-                : List.of(figure);
-        List<Row> rows = summary.rows().stream()
-                .filter(row ->
-                        shown.contains(row.figure()) && summary.numerator().equals(Mode.LIVE.toString()))
-                .toList();
-        return of(summary, rows, ResultTable.Format.TABLE, columns);
-    }
-
-    private static String of(ModeSummary summary, List<Row> rows, ResultTable.Format format, int columns) {
+        List<Row> rows = summary.main();
         if (rows.isEmpty()) {
             return "";
         }
