@@ -162,10 +162,10 @@ final class MeasureNotes {
                         policy -> NoteKind.POLICY_INPUT
                                 .note(
                                         "in runs of " + policy
-                                                + ", your policy never replaced a link, so it is judged by a random start that it did not choose")
+                                                + ", your policy never replaced a link of its random start")
                                 .onPolicies(List.of(policy))
                                 .advising(
-                                        "declare its inputs, as with 'reads = [\"costs\"]' in Python or reads() in Java, and it chooses its first links"))
+                                        "declare its inputs with 'reads', and it chooses its first links").withDetail("Write 'reads = [\"costs\"]' in Python, or reads() in Java."))
                 .toList();
     }
 }

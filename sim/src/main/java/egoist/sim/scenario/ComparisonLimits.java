@@ -203,10 +203,11 @@ final class ComparisonLimits {
         }
         return Optional.of(NoteKind.SHORT_TIMEOUT
                 .note(
-                        "'protocol.ping-timeout' was shortened to fit 'protocol.ping', but a round trip takes up to ",
+                        "the default 'protocol.ping-timeout' is below a round trip of ",
                         (int) (roundTrip / 1000),
                         " ms, so distant peers may seem dead")
-                .advising("lengthen 'protocol.ping'"));
+                .advising("lengthen 'protocol.ping'")
+.withDetail("The timeout was shortened to fit that interval."));
     }
 
     /** Returns notes on the faults that the costs cannot show, so that the policies would seem to withstand them. */
@@ -325,7 +326,7 @@ final class ComparisonLimits {
                     + ", at no cost in traffic";
             Note note = departures && sender.isApplication
                     ? NoteKind.FORESIGHT.note(statement
-                            + "; it also knows at once who has left, whereas other rules still send to those peers")
+                            + "; it also knows at once who has left").withDetail("Other rules still send to those peers.")
                     : NoteKind.KNOWLEDGE.note(statement + "; real peers would have to learn that");
             return Stream.of(
                     note.onFigures(sender.isApplication ? List.of("propagation", "reception") : List.of("messages")));

@@ -123,8 +123,8 @@ public final class FaultNotes {
         return Optional.of(NoteKind.NO_BASELINE
                         .note(
                                 "the worst outage and " + RecoveryMeasures.RECOVERY
-                                        + " are left out, because too few checks before the first fault show what churn alone costs")
-                        .advising("start the fault later, or shorten '" + PathChecks.KEY + "'"))
+                                        + " are left out, because too few checks precede the first fault")
+                        .advising("start it later, or shorten '" + PathChecks.KEY + "'").withDetail("Those checks show what churn alone costs."))
                 .filter(note -> PathChecks.lacksBaseline(scenario));
     }
 

@@ -1,5 +1,9 @@
 package egoist.sim.report.compare;
 
+import java.util.stream.Stream;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.ArrayList;
 import egoist.sim.report.Paragraphs;
 import egoist.sim.result.Note;
 import egoist.sim.result.NoteKind;
@@ -39,20 +43,12 @@ public final class BriefNotes {
             NoteKind.UNSEEN_FAULT,
             NoteKind.SHORT_TIMEOUT);
 
-    /** The routine caveats on results. Other notes name a mistake or quote an error, and are useless in part. */
-    private static final Set<NoteKind> SHORTENED = EnumSet.of(
-            NoteKind.DOUBTFUL_ORDER,
-            NoteKind.NO_PATH,
-            NoteKind.UNSETTLED,
-            NoteKind.UNRANKED,
-            NoteKind.CUT_OFF,
-            NoteKind.FEW_SEEDS,
-            NoteKind.START_CUT,
-            NoteKind.LOST_LINKS,
-            NoteKind.FEWER_LINKS,
-            NoteKind.RING,
-            NoteKind.SMALL_DEGREE);
+    /** The start of a clause that explains or continues a statement. */
+    private static final Pattern CLAUSE = Pattern.compile("; |, (because|so|which|although) ");
 
+    private static final Pattern WORD = Pattern.compile("\\s");
+
+    private static final String CUT = " ...";
     private static final String PREFIX = "note: ";
     private static final String SEE_DETAILS = "; see --details";
 
@@ -105,24 +101,40 @@ public final class BriefNotes {
         return notes.stream().map(BriefNotes::line).toList();
     }
 
-    /** A long note loses the names of many policies first, then its remedy, and then the end of its statement. */
+    /**
+     * Returns the longest form of a note that fits. It loses lists of policies and remarks in parentheses first, and
+     * then its explanations, so that the fact and the advice remain.
+     */
     private static String line(Note note) {
+        String whole = PREFIX + note.summary();
+        if (fits(whole)) {
+            return whole;
+        }
         List<String> policies = note.scope().policies();
         UnaryOperator<String> counted = text ->
                 policies.size() > 2 ? text.replace(String.join(", ", policies), policies.size() + " policies") : text;
-        for (String whole : List.of(PREFIX + note.summary(), PREFIX + counted.apply(note.summary()))) {
-            if (fits(whole) || !SHORTENED.contains(note.kind())) {
-                return whole;
-            }
-        }
-        String start = PREFIX + counted.apply(note.advising(Remedy.NONE).summary());
-        if (fits(start)) {
-            return fits(start + SEE_DETAILS) ? start + SEE_DETAILS : start;
-        }
-        while (!fits(start + " ..." + SEE_DETAILS)) {
-            start = start.substring(0, start.lastIndexOf(' '));
-        }
-        return start + " ..." + SEE_DETAILS;
+        String statement = PREFIX + counted.apply(note.advising(Remedy.NONE).summary());
+        String remedy = counted.apply(note.remedy().text());
+        String advice = remedy.isEmpty() ? "" : "; " + remedy;
+        String plain = statement.replaceAll(" \\([^()]*\\)", "");
+        // A note that is only text, such as a stored one, ends with its advice.
+        int end = remedy.isEmpty() && plain.contains("; ") ? plain.lastIndexOf("; ") : plain.length();
+        List<String> forms = new ArrayList<>(List.of(statement + advice, plain + advice));
+        starts(plain.substring(0, end), CLAUSE).forEach(start -> forms.add(start + CUT + plain.substring(end) + advice));
+        forms.add(plain + SEE_DETAILS);
+        starts(plain, CLAUSE).forEach(start -> forms.add(start + CUT + SEE_DETAILS));
+        starts(plain, WORD).forEach(start -> forms.add(start + CUT + SEE_DETAILS));
+        return forms.stream().filter(BriefNotes::fits).findFirst().orElseThrow();
+    }
+
+    /** Returns the parts of a text that end before a boundary and may fit, the longest first. */
+    private static Stream<String> starts(String text, Pattern boundary) {
+        return boundary.matcher(text)
+                .results()
+                .map(MatchResult::start)
+                .takeWhile(length -> length <= MAX_LINES * RankingTable.USUAL_WIDTH)
+                .sorted(Comparator.reverseOrder())
+                .map(length -> text.substring(0, length));
     }
 
     private static boolean fits(String line) {

@@ -164,10 +164,10 @@ public final class ObservationTable {
         boolean onlyMeasures = manifest.has(FAILED) && manifest.path(FAILED).isEmpty();
         String shard = manifest.path("shard").asString("");
         if (!status.equals("complete")) {
-            limits.add(NoteKind.MISSING_RESULTS.note((!status.equals("partial")
-                            ? "the run did not finish"
-                            : onlyMeasures ? "a measure failed" : "some simulations of the run failed")
-                    + ", so results are missing" + StoredFailures.explain(manifest)));
+            String fact = !status.equals("partial")
+                    ? "the run did not finish, so results are missing"
+                    : onlyMeasures ? "a measure failed" : "some simulations of the run failed";
+            limits.add(NoteKind.MISSING_RESULTS.note(fact + StoredFailures.explain(manifest)));
         } else if (!shard.isEmpty()) {
             limits.add(NoteKind.MISSING_RESULTS.note(
                     "this is only part " + shard + " of a run; 'merge' combines the parts"));

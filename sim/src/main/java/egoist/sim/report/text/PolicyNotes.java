@@ -291,10 +291,10 @@ public final class PolicyNotes {
                 .anyMatch(DeclaredPolicy.declaration(policy.made(), degree)::has);
         if (readsClock || PolicyMessaging.isUsedBy(policy.made())) {
             notes.add(NoteKind.FAST_CLOCK
-                    .note("the speed-up makes the network's delays look "
+                    .note("the speed-up makes delays look "
                             + Shape.number(scenario.speedUp().factor()) + " times as long to "
                             + (readsClock ? "the clock and " : "") + "any timers of " + Note.POLICY)
-                    .advising("remove 'speed-up' if the policy measures delays or has timeouts"));
+                    .advising("remove 'speed-up' if it has timeouts or measures delays"));
         }
     }
 

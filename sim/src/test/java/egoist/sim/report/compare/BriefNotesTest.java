@@ -1,5 +1,7 @@
 package egoist.sim.report.compare;
 
+import java.util.stream.Collectors;
+import java.util.Random;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,5 +24,32 @@ class BriefNotesTest {
                     12 - text.lines().filter("note: missing-results"::equals).count();
             assertTrue(text.endsWith("--details prints " + hidden + " more notes\n"), text);
         }
+    }
+
+    @Test
+    void everyNoteTakesTwoLinesAndKeepsItsFactAndAdvice() {
+        Random random = new Random(1);
+        for (NoteKind kind : NoteKind.values()) {
+            String fact = words(random, 8);
+            String advice = words(random, 6);
+            String explained = fact + ", because " + words(random, 1 + random.nextInt(40));
+            Note advised = kind.note(explained).advising(advice);
+            for (Note note : List.of(advised, kind.note(advised.summary()))) {
+                String text = printed(note);
+                assertTrue(text.startsWith("note: " + fact) && text.endsWith("; " + advice), text);
+            }
+            assertTrue(printed(kind.note(words(random, 100)).advising(advice)).endsWith(" ...; see --details"));
+            assertEquals("note: ...; see --details", printed(kind.note("x".repeat(500))));
+        }
+    }
+
+    private static String printed(Note note) {
+        String text = BriefNotes.of(List.of(note), 80);
+        assertTrue(text.lines().count() <= 2, text);
+        return text.replaceAll("\\s+", " ").strip();
+    }
+
+    private static String words(Random random, int count) {
+        return random.ints(count, 2, 9).mapToObj("w"::repeat).collect(Collectors.joining(" "));
     }
 }
