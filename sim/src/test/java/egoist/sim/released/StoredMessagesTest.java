@@ -1,5 +1,9 @@
 package egoist.sim.released;
 
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.JsonNode;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import static egoist.sim.released.StoredFilesTest.copy;
 import static egoist.sim.released.StoredFilesTest.egoist;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -45,11 +49,41 @@ class StoredMessagesTest {
         String out = egoist("compare", path(name), among, by);
         assertTrue(out.startsWith(title) && out.replaceAll("\\s+", " ").contains(row), out);
         egoist("report", path(name), among, by);
-        String mean = row.split(" ", -1)[1];
-        assertTrue(Files.readString(Path.of(path(name), "report.html")).contains('"' + mean), mean);
+        String[] cells = row.split(" ", 2);
+        String shown = reported(name, cells[0]).path("cells").toString().replace("\u00b1", "+-").replace("+- ", "+-");
+        assertTrue(shown.contains('"' + cells[1]), shown);
         if (Effort.THOROUGH || name.equals("results-live")) {
             assertTrue(egoist("plot", path(name), among, by, "--format=svg").startsWith(path(name + "/plots/answer.")));
         }
+    }
+
+    /** SciPy has computed these from measures.csv: the mean, its interval, and ttest_rel on logarithms with Holm's correction. */
+    @ParameterizedTest
+    @CsvSource({
+        "results-rules, application, propagation, gossip, 300.560917, 88.743310, 0.138976559, 0.007222403, worse",
+        "results-rules, application, propagation, mine, 326.510521, 166.045478, 0.237312665, 0.052458541, unclear",
+        "results-partial, policy, messages, close-random, 143.337678, 70.668270, 0.185142337, 0.268022356, unclear"
+    })
+    void theReportTestsTheStoredTimes(String name, String among, String source, String row, double mean, double interval,
+            double change, double p, String verdict) throws IOException {
+        egoist("report", path(name), "--among=" + among, "--measure=" + source + "-p90-ms");
+        JsonNode values = reported(name, row).path("values");
+        assertEquals(mean, values.path("mean").asDouble(), 1e-5);
+        assertEquals(interval, values.path("ci95").asDouble(), 1e-5);
+        assertEquals(change, values.path("relative").asDouble(), 1e-8);
+        assertEquals(p, values.path("p").asDouble(), 1e-8);
+        assertEquals(verdict, values.path("verdict").asString());
+    }
+
+    /** Returns the first row with a name in the ranking of a folder's report. */
+    private JsonNode reported(String results, String row) throws IOException {
+        Matcher data = Pattern.compile("(?s)id=\"data\">(.*?)</script>")
+                .matcher(Files.readString(Path.of(path(results), "report.html")));
+        assertTrue(data.find());
+        return JsonMapper.shared().readTree(data.group(1)).findParents("cells").stream()
+                .filter(each -> each.has("values") && each.path("name").asString("").equals(row))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package egoist.sim.released;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static egoist.sim.released.StoredFilesTest.egoist;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -39,7 +40,7 @@ class StoredPenaltyTest {
         return json(Files.readString(SAMPLE.resolve("plain.json")));
     }
 
-    /** Returns the rows of a ranking without the results of its tests, which 0.17 made on differences instead of ratios. */
+    /** Returns the rows of a ranking without its tests, which 0.17 made on differences instead of ratios. */
     private static JsonNode ranking(JsonNode printed) {
         JsonNode rows = printed.at("/answer/values").deepCopy();
         rows.forEach(row -> ((ObjectNode) row).remove(List.of("p", "relative_ci95", "verdict")));
@@ -65,6 +66,24 @@ class StoredPenaltyTest {
                 ranking(json(egoist("compare", stored, "--format=json"))));
         String verified = egoist("verify", stored, "--quiet");
         assertTrue(verified.lines().anyMatch(line -> line.startsWith("same: ")), verified);
+    }
+
+    /** The values of p are from SciPy's ttest_rel on the logarithms of the costs in runs.csv, with Holm's correction. */
+    @ParameterizedTest
+    @CsvSource({
+        "plain, 1, close-random best, bitcoin worse, 0.005053007",
+        "start, 1, best-response unclear, k-closest unclear, 0.161636180",
+        "start, 2, best-response unclear, start worse, 0.026349913"
+    })
+    void theStoredCostsAreTestedByTheirRatios(String study, int row, String leader, String other, double p) {
+        JsonNode rows = json(egoist("compare", SAMPLE.resolve("results-" + study).toString(), "--format=json"))
+                .at("/answer/values");
+        assertEquals(List.of(leader, other), List.of(verdict(rows.get(0)), verdict(rows.get(row))));
+        assertEquals(p, rows.get(row).path("p").asDouble(), 1e-8);
+    }
+
+    private static String verdict(JsonNode row) {
+        return row.path("policy").asString() + " " + row.path("verdict").asString();
     }
 
     @Test
