@@ -4,7 +4,6 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.runtime.RingSetting;
 import egoist.protocol.policy.runtime.StudyPolicies;
 import egoist.sim.policy.PolicyProfile;
-import egoist.sim.scenario.PresentOverlay;
 import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;

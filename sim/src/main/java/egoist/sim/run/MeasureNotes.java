@@ -158,14 +158,11 @@ final class MeasureNotes {
                 .map(MeasureSummary.Row::policy)
                 .distinct()
                 .sorted()
-                .map(
-                        policy -> NoteKind.POLICY_INPUT
-                                .note(
-                                        "in runs of " + policy
-                                                + ", your policy never replaced a link of its random start")
-                                .onPolicies(List.of(policy))
-                                .advising(
-                                        "declare its inputs with 'reads', and it chooses its first links").withDetail("Write 'reads = [\"costs\"]' in Python, or reads() in Java."))
+                .map(policy -> NoteKind.POLICY_INPUT
+                        .note("in runs of " + policy + ", your policy never replaced a link of its random start")
+                        .onPolicies(List.of(policy))
+                        .advising("declare its inputs with 'reads', and it chooses its first links")
+                        .withDetail("Write 'reads = [\"costs\"]' in Python, or reads() in Java."))
                 .toList();
     }
 }

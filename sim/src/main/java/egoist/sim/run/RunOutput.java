@@ -157,6 +157,6 @@ public final class RunOutput {
         return Paragraphs.blocks(
                 GroupTable.of(GroupSummary.shown(new ResultFolder(run.directory())), details, columns),
                 MeasureTable.of(measures, columns),
-ModeTables.of(run.modes(), ResultTable.Format.TABLE, columns));
+                ModeTables.of(run.modes(), ResultTable.Format.TABLE, columns));
     }
 }

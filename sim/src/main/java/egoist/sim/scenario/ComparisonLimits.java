@@ -207,7 +207,7 @@ final class ComparisonLimits {
                         (int) (roundTrip / 1000),
                         " ms, so distant peers may seem dead")
                 .advising("lengthen 'protocol.ping'")
-.withDetail("The timeout was shortened to fit that interval."));
+                .withDetail("The timeout was shortened to fit that interval."));
     }
 
     /** Returns notes on the faults that the costs cannot show, so that the policies would seem to withstand them. */
@@ -325,8 +325,9 @@ final class ComparisonLimits {
                     + scenario.setting(sender.prefix + "forwarding.rule") + " knows " + knows
                     + ", at no cost in traffic";
             Note note = departures && sender.isApplication
-                    ? NoteKind.FORESIGHT.note(statement
-                            + "; it also knows at once who has left").withDetail("Other rules still send to those peers.")
+                    ? NoteKind.FORESIGHT
+                            .note(statement + "; it also knows at once who has left")
+                            .withDetail("Other rules still send to those peers.")
                     : NoteKind.KNOWLEDGE.note(statement + "; real peers would have to learn that");
             return Stream.of(
                     note.onFigures(sender.isApplication ? List.of("propagation", "reception") : List.of("messages")));

@@ -121,10 +121,10 @@ public final class FaultNotes {
 
     private static Optional<Note> noBaseline(Scenario scenario) {
         return Optional.of(NoteKind.NO_BASELINE
-                        .note(
-                                "the worst outage and " + RecoveryMeasures.RECOVERY
-                                        + " are left out, because too few checks precede the first fault")
-                        .advising("start it later, or shorten '" + PathChecks.KEY + "'").withDetail("Those checks show what churn alone costs."))
+                        .note("the worst outage and " + RecoveryMeasures.RECOVERY
+                                + " are left out, because too few checks precede the first fault")
+                        .advising("start it later, or shorten '" + PathChecks.KEY + "'")
+                        .withDetail("Those checks show what churn alone costs."))
                 .filter(note -> PathChecks.lacksBaseline(scenario));
     }
 

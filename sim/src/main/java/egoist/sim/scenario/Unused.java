@@ -35,7 +35,8 @@ public final class Unused {
     private static final String NO_ADVICE = "; the simulation ran as if that were not set";
 
     /** The values by which the scenario of {@code what-if} lifts a limit or follows the nodes, on its user's behalf. */
-    private static final Map<String, String> WHAT_IF = Map.of("game.epochs", "0", "network.latency.coverage", "0", "protocol.defaults", "node");
+    private static final Map<String, String> WHAT_IF =
+            Map.of("game.epochs", "0", "network.latency.coverage", "0", "protocol.defaults", "node");
 
     private record Sentence(String subject, String advice) {}
 

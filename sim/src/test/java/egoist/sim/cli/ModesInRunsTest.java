@@ -1,6 +1,5 @@
 package egoist.sim.cli;
 
-import java.util.Locale;
 import static egoist.sim.cli.Run.egoist;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -83,7 +83,8 @@ class ModesInRunsTest {
         assertEquals((first + second) / 2, Double.parseDouble(row[14]), 1e-6);
         // Student's t for one degree of freedom is 12.7062.
         assertEquals(12.7062 * Math.abs(first - second) / 2, Double.parseDouble(row[15]), 1e-4);
-        List<String> rows = printed.lines().filter(line -> line.contains("k-random  ")).toList();
+        List<String> rows =
+                printed.lines().filter(line -> line.contains("k-random  ")).toList();
         assertEquals(1, rows.size(), printed);
         assertTrue(printed.contains("protocol / game"), printed);
         assertTrue(rows.get(0).contains(String.format(Locale.ROOT, " %.3f +-", (first + second) / 2)), printed);

@@ -1,9 +1,5 @@
 package egoist.sim.released;
 
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import static egoist.sim.released.StoredFilesTest.copy;
 import static egoist.sim.released.StoredFilesTest.egoist;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,12 +11,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The results of version 0.4, with forwarding rules, partial views, real nodes and a recording, remain usable. */
 @Tag("slow")
@@ -50,7 +50,11 @@ class StoredMessagesTest {
         assertTrue(out.startsWith(title) && out.replaceAll("\\s+", " ").contains(row), out);
         egoist("report", path(name), among, by);
         String[] cells = row.split(" ", 2);
-        String shown = reported(name, cells[0]).path("cells").toString().replace("\u00b1", "+-").replace("+- ", "+-");
+        String shown = reported(name, cells[0])
+                .path("cells")
+                .toString()
+                .replace("\u00b1", "+-")
+                .replace("+- ", "+-");
         assertTrue(shown.contains('"' + cells[1]), shown);
         if (Effort.THOROUGH || name.equals("results-live")) {
             assertTrue(egoist("plot", path(name), among, by, "--format=svg").startsWith(path(name + "/plots/answer.")));
@@ -64,8 +68,17 @@ class StoredMessagesTest {
         "results-rules, application, propagation, mine, 326.510521, 166.045478, 0.237312665, 0.052458541, unclear",
         "results-partial, policy, messages, close-random, 143.337678, 70.668270, 0.185142337, 0.268022356, unclear"
     })
-    void theReportTestsTheStoredTimes(String name, String among, String source, String row, double mean, double interval,
-            double change, double p, String verdict) throws IOException {
+    void theReportTestsTheStoredTimes(
+            String name,
+            String among,
+            String source,
+            String row,
+            double mean,
+            double interval,
+            double change,
+            double p,
+            String verdict)
+            throws IOException {
         egoist("report", path(name), "--among=" + among, "--measure=" + source + "-p90-ms");
         JsonNode values = reported(name, row).path("values");
         assertEquals(mean, values.path("mean").asDouble(), 1e-5);
@@ -81,7 +94,8 @@ class StoredMessagesTest {
                 .matcher(Files.readString(Path.of(path(results), "report.html")));
         assertTrue(data.find());
         return JsonMapper.shared().readTree(data.group(1)).findParents("cells").stream()
-                .filter(each -> each.has("values") && each.path("name").asString("").equals(row))
+                .filter(each ->
+                        each.has("values") && each.path("name").asString("").equals(row))
                 .findFirst()
                 .orElseThrow();
     }

@@ -1,6 +1,5 @@
 package egoist.sim.released;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static egoist.sim.released.StoredFilesTest.egoist;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -76,7 +76,8 @@ class StoredPenaltyTest {
         "start, 2, best-response unclear, start worse, 0.026349913"
     })
     void theStoredCostsAreTestedByTheirRatios(String study, int row, String leader, String other, double p) {
-        JsonNode rows = json(egoist("compare", SAMPLE.resolve("results-" + study).toString(), "--format=json"))
+        JsonNode rows = json(egoist(
+                        "compare", SAMPLE.resolve("results-" + study).toString(), "--format=json"))
                 .at("/answer/values");
         assertEquals(List.of(leader, other), List.of(verdict(rows.get(0)), verdict(rows.get(row))));
         assertEquals(p, rows.get(row).path("p").asDouble(), 1e-8);

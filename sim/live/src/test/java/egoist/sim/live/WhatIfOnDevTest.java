@@ -1,7 +1,5 @@
 package egoist.sim.live;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,6 +22,8 @@ import org.jgrapht.Graphs;
 import org.jgrapht.alg.shortestpath.FloydWarshallShortestPaths;
 import org.jgrapht.graph.DefaultWeightedEdge;
 import org.jgrapht.graph.SimpleDirectedWeightedGraph;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,8 +74,8 @@ class WhatIfOnDevTest {
             String api = awaitApi(dev, log);
             run("measurements --wait=60 --out=before.csv --api=" + api);
             Path results = folder.resolve("results");
-            String advice = Study.egoist(
-                    0, "what-if", folder.resolve("before.csv").toString(), "--quiet", "--out=" + results);
+            String advice =
+                    Study.egoist(0, "what-if", folder.resolve("before.csv").toString(), "--quiet", "--out=" + results);
             Matcher command = Pattern.compile("egoist node deploy --policy (\\S+) --k " + k)
                     .matcher(advice);
             assertTrue(command.find() || !chosen.isEmpty(), advice);
@@ -91,8 +91,16 @@ class WhatIfOnDevTest {
             System.out.printf(
                     Locale.ROOT,
                     "%s%s views, %s to %s, k = %d: %.1f ms before, %.1f ms promised (%.1f to %.1f), %.1f ms after%n",
-                    advice, view, running, policy, k, before,
-                    promised.getAverage(), promised.getMin(), promised.getMax(), after);
+                    advice,
+                    view,
+                    running,
+                    policy,
+                    k,
+                    before,
+                    promised.getAverage(),
+                    promised.getMin(),
+                    promised.getMax(),
+                    after);
             assertEquals(before, pathCosts(results, "today").getAverage(), 0.01 * before);
             assertTrue(after <= (1 + TOLERANCE) * promised.getMax(), after + " against " + promised);
             assertTrue(!chosen.isEmpty() || after < before, after + " against " + before);
@@ -120,13 +128,15 @@ class WhatIfOnDevTest {
 
     /** Returns the mean one-way delay of the shortest paths over the links of a measurement. */
     private double meanPath(String measurement) throws IOException {
-        List<String> names = rows("before.nodes.csv").stream().skip(1).map(row -> row[1]).toList();
+        List<String> names =
+                rows("before.nodes.csv").stream().skip(1).map(row -> row[1]).toList();
         List<String[]> roundTrips = rows("before.csv");
         Graph<Integer, DefaultWeightedEdge> graph = new SimpleDirectedWeightedGraph<>(DefaultWeightedEdge.class);
         rows(measurement + ".links.csv").stream().skip(1).forEach(link -> {
             int from = names.indexOf(link[0]);
             int to = names.indexOf(link[1]);
-            Graphs.addEdgeWithVertices(graph, from, to, Double.parseDouble(roundTrips.get(from)[to]) / 2);
+            Graphs.addEdgeWithVertices(
+                    graph, from, to, Double.parseDouble(roundTrips.get(from)[to]) / 2);
         });
         var paths = new FloydWarshallShortestPaths<>(graph);
         double sum = 0;

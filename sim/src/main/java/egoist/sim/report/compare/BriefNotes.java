@@ -1,19 +1,19 @@
 package egoist.sim.report.compare;
 
-import java.util.stream.Stream;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.ArrayList;
 import egoist.sim.report.Paragraphs;
 import egoist.sim.result.Note;
 import egoist.sim.result.NoteKind;
 import egoist.sim.result.Remedy;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Formats the short warnings that the simulator prints below a ranking of its results, for example that some peers were
@@ -120,7 +120,8 @@ public final class BriefNotes {
         // A note that is only text, such as a stored one, ends with its advice.
         int end = remedy.isEmpty() && plain.contains("; ") ? plain.lastIndexOf("; ") : plain.length();
         List<String> forms = new ArrayList<>(List.of(statement + advice, plain + advice));
-        starts(plain.substring(0, end), CLAUSE).forEach(start -> forms.add(start + CUT + plain.substring(end) + advice));
+        starts(plain.substring(0, end), CLAUSE)
+                .forEach(start -> forms.add(start + CUT + plain.substring(end) + advice));
         forms.add(plain + SEE_DETAILS);
         starts(plain, CLAUSE).forEach(start -> forms.add(start + CUT + SEE_DETAILS));
         starts(plain, WORD).forEach(start -> forms.add(start + CUT + SEE_DETAILS));

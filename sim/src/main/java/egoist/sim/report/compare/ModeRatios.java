@@ -36,14 +36,17 @@ record ModeRatios(ComparisonResult result, String numerator, String denominator)
 
     /** Returns an empty cell for the entries of other modes, and for a time that is only a lower bound. */
     String cell(ComparisonResult.Entry entry) {
-        if (!FolderModes.of(entry.treatment()).equals(numerator) || entry.candidate().cutOff()) {
+        if (!FolderModes.of(entry.treatment()).equals(numerator)
+                || entry.candidate().cutOff()) {
             return "";
         }
         Treatment twin = MODE.with(denominator, entry.treatment());
         Interval ratio = result.entries()
-                .filter(other -> other.treatment().equals(twin) && !other.candidate().cutOff())
+                .filter(other ->
+                        other.treatment().equals(twin) && !other.candidate().cutOff())
                 .findAny()
-                .map(other -> entry.candidate().values().ratioTo(other.candidate().values()))
+                .map(other ->
+                        entry.candidate().values().ratioTo(other.candidate().values()))
                 .orElse(Interval.NONE);
         return Double.isNaN(ratio.mean()) ? "" : OutputTable.styled(ratio, DECIMALS);
     }

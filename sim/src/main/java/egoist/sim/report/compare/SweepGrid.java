@@ -1,6 +1,5 @@
 package egoist.sim.report.compare;
 
-import java.util.stream.Collectors;
 import egoist.cli.Columns;
 import egoist.io.TextWidth;
 import egoist.sim.report.Paragraphs;
@@ -9,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -56,14 +56,16 @@ record SweepGrid(ComparisonResult result, String axis, RankingColumns columns) {
         Function<ComparisonResult.Entry, String> cell =
                 form.intervals ? columns.means() : columns.means().andThen(text -> text.replaceFirst(" \\+-\\S+", ""));
         List<String[]> rows = new ArrayList<>();
-        rows.add(row(form,
+        rows.add(row(
+                form,
                 result.comparison().among() + " \\ " + axis,
                 setting -> setting.at().get(axis) + " ",
-ModeRatios::heading,
+                ModeRatios::heading,
                 columns::heading));
         for (String name :
                 result.entries().map(ComparisonResult.Entry::name).distinct().toList()) {
-            rows.add(row(form,
+            rows.add(row(
+                    form,
                     name,
                     setting -> setting.entries().stream()
                             .filter(entry -> entry.name().equals(name))
@@ -71,13 +73,21 @@ ModeRatios::heading,
                                     cell.apply(entry) + mark(entry.verdict()).charAt(0))
                             .findAny()
                             .orElse(""),
-ratios -> result.entries().filter(entry -> entry.name().equals(name)).map(ratios::cell).collect(Collectors.joining()),
+                    ratios -> result.entries()
+                            .filter(entry -> entry.name().equals(name))
+                            .map(ratios::cell)
+                            .collect(Collectors.joining()),
                     column -> range(name, column)));
         }
         return rows;
     }
 
-    private String[] row(Form form, String first, Function<ComparisonResult.Setting, String> cell, Function<ModeRatios, String> ratio, Function<ExtraColumns, String> last) {
+    private String[] row(
+            Form form,
+            String first,
+            Function<ComparisonResult.Setting, String> cell,
+            Function<ModeRatios, String> ratio,
+            Function<ExtraColumns, String> last) {
         List<String> row = new ArrayList<>(List.of(first));
         result.settings().stream().map(cell).forEach(row::add);
         ModeRatios.of(result).map(ratio).ifPresent(row::add);
@@ -86,7 +96,7 @@ ratios -> result.entries().filter(entry -> entry.name().equals(name)).map(ratios
         }
         Stream.of(ExtraColumns.LOST, ExtraColumns.MAX_LINKS, ExtraColumns.WORST, ExtraColumns.RECOVERY)
                 .filter(column -> form.maxLinks || column != ExtraColumns.MAX_LINKS)
-.filter(column -> result.entries().anyMatch(entry -> entry.shows(column)))
+                .filter(column -> result.entries().anyMatch(entry -> entry.shows(column)))
                 .map(last)
                 .forEach(row::add);
         return row.toArray(String[]::new);

@@ -1,7 +1,6 @@
 package egoist.sim.report.text;
 
 import egoist.cli.Terminal;
-import egoist.sim.measure.RecoveryMeasures;
 import egoist.sim.report.Decimals;
 import egoist.sim.report.Interval;
 import egoist.sim.report.OutputTable;

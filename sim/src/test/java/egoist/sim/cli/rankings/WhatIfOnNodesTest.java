@@ -1,14 +1,10 @@
 package egoist.sim.cli.rankings;
 
-import egoist.sim.measure.Measured;
-import java.util.stream.Collectors;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.cli.Run;
+import egoist.sim.measure.Measured;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.ResultColumn;
@@ -16,9 +12,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -33,8 +32,17 @@ class WhatIfOnNodesTest extends WhatIfRuns {
     /** The present links decide whether the policies for two-way links are studied. Nodes round an odd k down for those. */
     @ParameterizedTest
     @CsvSource({
-        "2, false, 6", "3, false, 6", "4, false, 7", "5, false, 7", "6, false, 7", "7, false, 7", "8, false, 7",
-        "2, true, 2", "4, true, 3", "6, true, 3", "8, true, 3"
+        "2, false, 6",
+        "3, false, 6",
+        "4, false, 7",
+        "5, false, 7",
+        "6, false, 7",
+        "7, false, 7",
+        "8, false, 7",
+        "2, true, 2",
+        "4, true, 3",
+        "6, true, 3",
+        "8, true, 3"
     })
     void everyPolicyThatCanBeRecommendedKeepsItsPromise(int k, boolean bothWays, int policies) throws IOException {
         whatIf(overlay(10, bothWays ? k / 2 : k, bothWays), "--set=seeds=4");
@@ -62,7 +70,12 @@ class WhatIfOnNodesTest extends WhatIfRuns {
     @Test
     void aModelOfAnotherSystemHasTheRingOfANode() throws IOException {
         for (boolean today : List.of(true, false)) {
-            whatIf(overlay(10, 4, false), "--set=policies=close-random,bitcoin", "--set=k=4", "--set=today=" + today, "--force");
+            whatIf(
+                    overlay(10, 4, false),
+                    "--set=policies=close-random,bitcoin",
+                    "--set=k=4",
+                    "--set=today=" + today,
+                    "--force");
             assertEquals(
                     today ? Set.of("close-random", "bitcoin") : Set.of(),
                     ResultFolder.open(folder.resolve("out")).measureMeans().stream()
@@ -80,7 +93,8 @@ class WhatIfOnNodesTest extends WhatIfRuns {
     /** A node has the ring unless its entry turns it off, whereas a scenario omits it for models of other systems. */
     private Summary.Row deployed(Summary.Row row, boolean bothWays) throws IOException {
         String entry = row.policy().equals("close-random") ? "{policy: close-random, ring: true}" : row.policy();
-        Path scenario = Files.writeString(folder.resolve("nodes.yaml"), """
+        Path scenario = Files.writeString(
+                folder.resolve("nodes.yaml"), """
             {mode: protocol, protocol: {defaults: node}, warmup: 12m, duration: 14m, penalty: none, peers: all, seeds: 4,
              network: {latency: {model: matrix, file: mine.csv}}, start: {file: mine.links.csv, links: %s},
              k: %d, policies: [%s]}

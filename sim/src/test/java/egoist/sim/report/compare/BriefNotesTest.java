@@ -1,13 +1,13 @@
 package egoist.sim.report.compare;
 
-import java.util.stream.Collectors;
-import java.util.Random;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.result.Note;
 import egoist.sim.result.NoteKind;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
