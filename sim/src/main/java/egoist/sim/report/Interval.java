@@ -16,6 +16,11 @@ public record Interval(int count, double mean, double halfWidth) {
     /** Student's t by the degrees of freedom. Each takes a numerical search, and a sweep needs the same few very often. */
     private static final Map<Integer, Double> QUANTILES = new ConcurrentHashMap<>();
 
+    /** Returns an interval of 0 if this one comes only from rounding the sum of equal values. */
+    public Interval withoutRounding() {
+        return halfWidth < 1e-12 * Math.abs(mean) ? new Interval(count, mean, 0) : this;
+    }
+
     /** Computes the mean and its confidence interval, ignoring NaN values. */
     public static Interval of(double... values) {
         double sum = 0;

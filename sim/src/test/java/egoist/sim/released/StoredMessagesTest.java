@@ -61,10 +61,10 @@ class StoredMessagesTest {
         }
     }
 
-    /** SciPy has computed these from measures.csv: the mean, its interval, and ttest_rel on logarithms with Holm's correction. */
+    /** SciPy has computed these from measures.csv: the mean, its interval, and ttest_rel on logarithms with Holm's correction over the tests of both policies. */
     @ParameterizedTest
     @CsvSource({
-        "results-rules, application, propagation, gossip, 300.560917, 88.743310, 0.138976559, 0.007222403, worse",
+        "results-rules, application, propagation, gossip, 300.560917, 88.743310, 0.138976559, 0.014444806, worse",
         "results-rules, application, propagation, mine, 326.510521, 166.045478, 0.237312665, 0.052458541, unclear",
         "results-partial, policy, messages, close-random, 143.337678, 70.668270, 0.185142337, 0.268022356, unclear"
     })

@@ -3,7 +3,6 @@ package egoist.sim.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import egoist.node.NodeCli;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.ResultColumn;
 import java.io.IOException;
@@ -35,7 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * deploys a policy as a user would, and computes the paths of the new links with JGraphT. It uses the delays that
  * {@code what-if} has studied, so that a busy machine changes both sides alike.
  *
- * <p>The property {@code egoist.port} chooses the port of the nodes' API.
+ * <p>The nodes run through the clone's launcher, or through that of the property {@code egoist.launcher}. The property
+ * {@code egoist.port} chooses the port of their API.
  */
 @Tag("live")
 class WhatIfOnDevTest {
@@ -161,13 +161,10 @@ class WhatIfOnDevTest {
     }
 
     private ProcessBuilder node(String arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                NodeCli.class.getName()));
+        String launcher = Path.of(System.getProperty("egoist.launcher", "../../egoist"))
+                .toAbsolutePath()
+                .toString();
+        List<String> command = new ArrayList<>(List.of("sh", launcher, "node"));
         command.addAll(List.of(arguments.split(" ", -1)));
         return new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
     }

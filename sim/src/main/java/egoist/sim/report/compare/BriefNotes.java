@@ -1,5 +1,6 @@
 package egoist.sim.report.compare;
 
+import egoist.io.TextWidth;
 import egoist.sim.report.Paragraphs;
 import egoist.sim.result.Note;
 import egoist.sim.result.NoteKind;
@@ -138,10 +139,12 @@ public final class BriefNotes {
                 .map(length -> text.substring(0, length));
     }
 
+    /** The terminal itself breaks a word that is longer than a line. */
     private static boolean fits(String line) {
         return Paragraphs.fitted(List.of(line), RankingTable.USUAL_WIDTH)
                         .lines()
-                        .count()
+                        .mapToInt(part -> 1 + (TextWidth.of(part) - 1) / RankingTable.USUAL_WIDTH)
+                        .sum()
                 <= MAX_LINES;
     }
 }

@@ -1,6 +1,7 @@
 package egoist.sim.report.compare;
 
 import egoist.sim.measure.MeasureLabels;
+import egoist.sim.report.SeedValues;
 import egoist.sim.report.Treatment;
 import egoist.sim.report.results.ObservationTable;
 import egoist.sim.result.ComparisonSettings;
@@ -11,6 +12,7 @@ import egoist.sim.result.Outcomes;
 import egoist.sim.result.ResultColumn;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -143,6 +145,25 @@ final class Candidates {
         notes.add(NoteKind.DIFFERENT_RUNS.note(
                 "only the seeds that all values have are compared: " + shared.size() + " of " + seeds.size()));
         return required.stream().map(each -> each.only(shared)).toList();
+    }
+
+    /**
+     * Leaves out the policies whose results an axis does not change, unless it changes none. A sweep over the parameter
+     * of one policy would otherwise test each of the others against itself, which weakens the true tests.
+     */
+    static List<Candidate> affectedBy(ComparedAxis axis, List<Candidate> all) {
+        Map<Treatment, SeedValues> first = new HashMap<>();
+        Set<String> affected = new HashSet<>();
+        for (Candidate each : all) {
+            SeedValues before = first.putIfAbsent(axis.with("", each.treatment()), each.values());
+            if (!each.values().isComplete() || each.cutOff() || (before != null && !before.equals(each.values()))) {
+                affected.add(each.treatment().policy());
+            }
+        }
+        return all.stream()
+                .filter(each ->
+                        affected.isEmpty() || affected.contains(each.treatment().policy()))
+                .toList();
     }
 
     private boolean hasPeers(Treatment treatment, String group) {

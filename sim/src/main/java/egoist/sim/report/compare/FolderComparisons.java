@@ -98,15 +98,19 @@ public final class FolderComparisons {
             boolean differences,
             Optional<OverlayRows> overlay) {
         ObservationTable observations = ObservationTable.of(folder, true);
-        List<Candidate> candidates = overlay.map(rows -> rows.among(selected(observations, comparison)))
-                .orElseGet(() -> selected(observations, comparison));
+        StudyFacts facts = StudyFacts.of(folder, overlay);
+        List<Candidate> selected = selected(observations, comparison);
+        List<Candidate> candidates = overlay.map(rows -> rows.among(selected))
+                .orElseGet(() -> facts.choices().contains(comparison.among())
+                        ? Candidates.affectedBy(new ComparedAxis(comparison.among()), selected)
+                        : selected);
         return ComparisonResult.of(
                         candidates,
                         comparison,
                         pairedJudge(observations, comparison, level, tolerance),
                         true,
                         differences,
-                        StudyFacts.of(folder, overlay))
+                        facts)
                 .in(FolderModes.described(folder))
                 .noting(ShownCaveats.of(folder, observations, candidates, comparison.among()));
     }

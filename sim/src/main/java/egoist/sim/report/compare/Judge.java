@@ -1,6 +1,8 @@
 package egoist.sim.report.compare;
 
 import egoist.sim.measure.MeasureLabels;
+import egoist.sim.policy.PolicyProfile;
+import egoist.sim.policy.UntouchedLinks;
 import egoist.sim.report.Interval;
 import egoist.sim.report.SeedValues;
 import egoist.sim.report.Treatment;
@@ -264,7 +266,9 @@ public record Judge(
         if (how.paired) {
             Interval difference = Interval.of(new Gaps(a, b, false).bySeed());
             double[] tested = gaps.bySeed();
-            return new Test(meanA, meanB, difference, Interval.of(tested), gaps.ofRatios(), pValue(tested), true);
+            boolean certain = hasFixedLinks(pair.a) && hasFixedLinks(pair.b) && isConstantCost(a) && isConstantCost(b);
+            double p = certain && tested[0] != 0 ? 0 : pValue(tested);
+            return new Test(meanA, meanB, difference, Interval.of(tested), gaps.ofRatios(), p, true);
         }
         BiFunction<double[], double[], Welch> unpaired = how.recorded ? Welch::ofOne : Welch::of;
         Welch welch = unpaired.apply(gaps.a(), gaps.b());
@@ -276,6 +280,19 @@ public record Judge(
                 gaps.ofRatios(),
                 how.sameNetwork ? welch.pValue() : Double.NaN,
                 how.sameNetwork);
+    }
+
+    /** Nothing is drawn for such links, so on one network their costs do not repeat by chance. */
+    private static boolean hasFixedLinks(Candidate candidate) {
+        String policy = candidate.treatment().policy();
+        return List.of(OverlayRows.TODAY, UntouchedLinks.START).contains(policy)
+                || Treatment.isMesh(policy)
+                || PolicyProfile.orOwn(policy).has(PolicyProfile.Trait.PLANS_CHANGES);
+    }
+
+    private boolean isConstantCost(double[] values) {
+        return (ResultColumn.COST.isCalled(outcome.name()) || ResultColumn.PATH_COST.isCalled(outcome.name()))
+                && areEqual(values);
     }
 
     private static Optional<Difference.Verdict> whyUntested(Pair pair) {

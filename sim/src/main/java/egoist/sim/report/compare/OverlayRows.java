@@ -28,7 +28,7 @@ public record OverlayRows(
     public static final String FACTS = "today";
 
     /** The label of the present links. */
-    private static final String TODAY = "today";
+    static final String TODAY = "today";
 
     /** Returns nothing for other studies, and for a part of one, whose missing rows could change the verdict. */
     public static Optional<OverlayRows> of(ResultFolder folder) {

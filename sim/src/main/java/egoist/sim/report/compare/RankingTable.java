@@ -8,6 +8,8 @@ import egoist.sim.result.ComparisonSettings;
 import egoist.sim.result.EstimatedShares;
 import egoist.sim.result.Note;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +124,7 @@ public final class RankingTable {
                 new OutputTable<>(result.entries().toList());
         table.addTreatment(ComparisonResult.Entry::treatment);
         table.add("seeds", entry -> entry.candidate().values().seeds().size());
-        table.addInterval("mean", "ci95", ComparisonResult.Entry::mean);
+        table.addInterval("mean", "ci95", entry -> entry.mean().withoutRounding());
         table.add("unit", columns::unit);
         table.add("cut_off", entry -> entry.candidate().cutOff());
         table.add("verdict", entry -> entry.verdict().word());
@@ -288,13 +290,45 @@ public final class RankingTable {
         return hasRecovery() ? Paragraphs.fitted(List.of(RECOVERY_KEY), width) : "";
     }
 
+    /** Names both sides of comparison, if a row's change and its verdict do not have the same. */
+    private String referenceKey(int width) {
+        String against = result.comparison().against();
+        boolean differ = !against.isEmpty()
+                && columns.cells().keySet().containsAll(List.of(RankingColumns.CHANGE, RankingColumns.VERDICT))
+                && result.settings().stream()
+                        .anyMatch(setting -> !setting.leader().name().equals(against));
+        return differ
+                ? Paragraphs.fitted(
+                        List.of("change and p: against " + against + "; verdict: against the leader"), width)
+                : "";
+    }
+
     private String rows(boolean whole, int width) {
         List<ComparisonResult.Entry> all = result.entries().toList();
         List<ComparisonResult.Entry> rows = whole || all.size() <= MAX_ROWS ? all : leadingRows();
+        rows = inOrderOfColumns(rows);
         String omitted = rows.size() + " of " + all.size() + " rows are shown; --details prints all\n";
         return Paragraphs.blocks(
                 caption("", width),
-                narrowed(rows, width).terminal(width) + recoveryKey(width) + (rows.size() < all.size() ? omitted : ""));
+                narrowed(rows, width).terminal(width)
+                        + recoveryKey(width)
+                        + referenceKey(width)
+                        + (rows.size() < all.size() ? omitted : ""));
+    }
+
+    /** Sorts rows by their first column, then by the second, and so on. Each column keeps the order of its values. */
+    private List<ComparisonResult.Entry> inOrderOfColumns(List<ComparisonResult.Entry> rows) {
+        List<ComparisonResult.Entry> sorted = new ArrayList<>(rows);
+        List<String> axes = new ArrayList<>(varied());
+        Collections.reverse(axes);
+        for (ComparedAxis axis : axes.stream().map(ComparedAxis::new).toList()) {
+            List<String> values = rows.stream()
+                    .map(row -> axis.value(row.treatment()))
+                    .distinct()
+                    .toList();
+            sorted.sort(Comparator.comparingInt(row -> values.indexOf(axis.value(row.treatment()))));
+        }
+        return sorted;
     }
 
     /** Leaves out as few columns as make the table fit. If none do, it is split. */

@@ -87,14 +87,17 @@ public record RankingText(ComparisonResult comparisonResult) {
             if (parts.isEmpty() || TextWidth.of(line) <= width) {
                 return line;
             }
-            parts.remove(Math.max(0, shared.size() - 1 - omitted));
+            // A selection is kept longest, because no column shows it.
+            int kept = comparisonResult.comparison().where().isEmpty() ? 0 : 1;
+            parts.remove(Math.min(parts.size() - 1, Math.max(kept, shared.size() - 1 - omitted)));
         }
     }
 
     private List<String> shared() {
         List<String> parts = new ArrayList<>();
-        if (!comparisonResult.comparison().where().isEmpty()) {
-            parts.add("only " + comparisonResult.comparison().where());
+        String where = comparisonResult.comparison().where();
+        if (!where.isEmpty()) {
+            parts.add("only " + where);
         }
         comparisonResult
                 .common()
@@ -104,6 +107,7 @@ public record RankingText(ComparisonResult comparisonResult) {
                             case "n" -> value.replaceAll("\\B(?=(\\d{3})+$)", ",") + " peers";
                             default -> axis + " = " + value;
                         }));
+        parts.removeIf(part -> part.replace(" ", "").equals(where.replace(" ", "")));
         return parts;
     }
 

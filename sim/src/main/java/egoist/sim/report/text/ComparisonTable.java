@@ -8,6 +8,7 @@ import egoist.sim.report.Treatment;
 import egoist.sim.report.compare.BriefNotes;
 import egoist.sim.report.compare.Candidate;
 import egoist.sim.report.compare.Changes;
+import egoist.sim.report.compare.ComparedAxis;
 import egoist.sim.report.compare.ComparisonResult;
 import egoist.sim.report.compare.Difference;
 import egoist.sim.report.compare.ExtraColumns;
@@ -18,13 +19,16 @@ import egoist.sim.report.results.FolderNames;
 import egoist.sim.report.text.ResultTable.Format;
 import egoist.sim.result.NumberStyle;
 import egoist.sim.result.Outcomes;
+import egoist.sim.sweep.Point;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Formats the differences between two sets of simulation results for {@code egoist sim compare}, as a terminal table,
@@ -32,6 +36,15 @@ import java.util.function.Function;
  * or worse.
  */
 public final class ComparisonTable {
+
+    /** The forms of a printed table, from the widest to the narrowest. A terminal gets the first that fits. */
+    private enum Form {
+        WHOLE,
+        /** The settings that all rows share stand above the table. */
+        WITHOUT_SHARED,
+        /** The difference is left out too, because the change says the same. */
+        ONLY_CHANGE
+    }
 
     private ComparisonTable() {}
 
@@ -107,17 +120,57 @@ public final class ComparisonTable {
             Format format,
             Map<Treatment, ComparisonResult.Sides> sides,
             int columns) {
+        String footer = footer(comparison, mode, names);
+        OutputTable<Difference> whole = table(comparison, names, sides, Form.WHOLE);
+        if (format == Format.MARKDOWN) {
+            return whole.markdown() + "\n" + footer;
+        }
+        Form form = Stream.of(Form.values())
+                .filter(each -> table(comparison, names, sides, each).fits(columns))
+                .findFirst()
+                .orElse(Form.ONLY_CHANGE);
+        String shared = form == Form.WHOLE ? "" : new Point(shared(comparison)).toString();
+        return Paragraphs.blocks(
+                Paragraphs.fitted(List.of(shared), columns),
+                table(comparison, names, sides, form).terminal(columns),
+                Terminal.fitted(footer, columns, 2));
+    }
+
+    /** Returns those of the columns metric, n and k in which all rows agree, with their values. */
+    private static Map<String, String> shared(Changes comparison) {
+        Map<String, String> shared = new LinkedHashMap<>();
+        for (String axis : List.of("metric", "n", "k")) {
+            Set<String> values = ComparedAxis.values(comparison.rows().stream()
+                            .map(Difference::treatment)
+                            .toList())
+                    .getOrDefault(axis, Set.of());
+            if (values.size() == 1) {
+                shared.put(axis, values.iterator().next());
+            }
+        }
+        return shared;
+    }
+
+    private static OutputTable<Difference> table(
+            Changes comparison, Names names, Map<Treatment, ComparisonResult.Sides> sides, Form form) {
         List<String> units = comparison.rows().stream()
                 .map(row -> unit(comparison, row.treatment()))
                 .distinct()
                 .toList();
         String unit = units.size() == 1 ? units.get(0) : "";
+        Set<String> omitted = form == Form.WHOLE ? Set.of() : shared(comparison).keySet();
         OutputTable<Difference> table = new OutputTable<>(comparison.rows());
-        table.addLeft(
-                "metric",
-                row -> row.treatment().metric() + (units.size() > 1 ? unit(comparison, row.treatment()) : ""));
-        table.add("n", row -> row.treatment().peers());
-        table.add("k", row -> row.treatment().degree());
+        if (!omitted.contains("metric")) {
+            table.addLeft(
+                    "metric",
+                    row -> row.treatment().metric() + (units.size() > 1 ? unit(comparison, row.treatment()) : ""));
+        }
+        if (!omitted.contains("n")) {
+            table.add("n", row -> row.treatment().peers());
+        }
+        if (!omitted.contains("k")) {
+            table.add("k", row -> row.treatment().degree());
+        }
         table.addLeft("policy", row -> row.treatment().policy() + place(row.treatment()));
         table.endKeys();
         table.add(
@@ -126,8 +179,11 @@ public final class ComparisonTable {
         table.add(
                 names.b + unit,
                 row -> over(sides, row, ComparisonResult.Sides::b) + style(row).text(row.meanB()));
-        table.add("difference" + unit, row -> style(row).text(row.difference().mean()));
-        table.add("+-95 %", row -> style(row).text(row.difference().halfWidth()));
+        if (form != Form.ONLY_CHANGE) {
+            table.add(
+                    "difference" + unit, row -> style(row).text(row.difference().mean()));
+            table.add("+-95 %", row -> style(row).text(row.difference().halfWidth()));
+        }
         table.add("change %", Difference::changeText);
         table.add("p", Difference::pText);
         table.addLeft(names.b + " is", ComparisonTable::verdict);
@@ -137,10 +193,7 @@ public final class ComparisonTable {
                     row -> NumberText.fixed(delivered(sides, row, ComparisonResult.Sides::b), 2) + " against "
                             + NumberText.fixed(delivered(sides, row, ComparisonResult.Sides::a), 2));
         }
-        String footer = footer(comparison, mode, names);
-        return format == Format.MARKDOWN
-                ? table.markdown() + "\n" + footer
-                : Paragraphs.blocks(table.terminal(columns), Terminal.fitted(footer, columns, 2));
+        return table;
     }
 
     /** Returns the word that precedes a mean if it is only a lower bound. */

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -68,6 +69,59 @@ class ShortRankingTest {
         assertTrue(below.matches("(note: .{1,74}\n(  .{1,78}\n)?){1,10}([^.\n]+\\.\n)?"), below);
         String details = flat(run(scenario, "--details").out());
         assertTrue(details.contains("peers that open a link") && details.contains("all links of the overlay"), details);
+    }
+
+    private String compare(String... options) {
+        return Run.inTerminal(
+                        80,
+                        Stream.concat(Stream.of("compare", folder + "/r"), Stream.of(options))
+                                .toArray(String[]::new))
+                .out();
+    }
+
+    @Test
+    void theTablesOfATunedPolicySayWhatTheyCompare() throws IOException {
+        run(GAME + """
+                k: [3, 5]
+                policies: [epsilon-best-response, k-random, k-closest]
+                sweep: {eps: {key: "policies[0].epsilon", values: [0, 0.3]}}
+                """).expect(0);
+        assertEquals(
+                JsonMapper.shared()
+                        .readTree(compare("--among=eps", "--where=policy=epsilon-best-response", "--format=json"))
+                        .at("/answer/values"),
+                JsonMapper.shared()
+                        .readTree(compare("--among=eps", "--format=json"))
+                        .at("/answer/values"));
+
+        String rows = compare();
+        assertEquals(
+                "333333555555",
+                rows.lines()
+                        .filter(line -> line.matches("[35] .*"))
+                        .map(line -> line.substring(0, 1))
+                        .collect(Collectors.joining()),
+                rows);
+
+        String against = compare("--where=k=3", "--against=k-random");
+        assertTrue(against.startsWith("Path delay: only k=3, 16 peers, 3 seeds"), against);
+        assertTrue(against.contains("change and p: against k-random; verdict: against the leader"), against);
+        assertTrue(compare("--by=links", "--where=k=5")
+                .lines()
+                .findFirst()
+                .orElseThrow()
+                .contains("only k=5"));
+    }
+
+    @Test
+    void twoRunsAreComparedInOneTable() throws IOException {
+        run(GAME + "k: 4\npolicies: [best-response, k-closest]").expect(0);
+        String out = compare(folder + "/r");
+        assertTrue(out.startsWith("metric = delay, n = 16, k = 4\n"), out);
+        assertEquals(
+                1,
+                out.lines().filter(line -> line.matches("k-closest .* equal")).count(),
+                out);
     }
 
     /** Runs the README's first scenario among a few peers. */

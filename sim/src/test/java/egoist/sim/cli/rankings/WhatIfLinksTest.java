@@ -10,10 +10,13 @@ import egoist.sim.result.ResultColumn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Checks how {@code egoist sim what-if} reads the present links of an overlay. */
 @Tag("slow")
@@ -85,5 +88,20 @@ class WhatIfLinksTest extends WhatIfRuns {
                 .expect(ExitCodes.USAGE)
                 .err());
         assertTrue(said.contains(expected) && !said.contains("set '"), said);
+    }
+
+    @Test
+    void fixedLinksNeedNoSeedsToDiffer() throws IOException {
+        String delays = overlay(10, 1, true);
+        JsonNode answer = JsonMapper.shared()
+                .readTree(whatIf(delays, "--set=seeds=3", "--format=json").out());
+        JsonNode mesh = answer.at("/answer/values")
+                .valueStream()
+                .filter(row -> row.path("policy").asString().equals("full-mesh"))
+                .findFirst()
+                .orElseThrow();
+        assertEquals(
+                List.of(0.0, 0.0),
+                List.of(mesh.path("p").asDouble(), mesh.path("ci95").asDouble()));
     }
 }
