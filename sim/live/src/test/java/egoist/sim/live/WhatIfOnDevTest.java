@@ -72,7 +72,7 @@ class WhatIfOnDevTest {
                 .start();
         try {
             String api = awaitApi(dev, log);
-            run("measurements --wait=60 --out=before.csv --api=" + api);
+            run("measurements --timeout=60 --wait=60 --out=before.csv --api=" + api);
             Path results = folder.resolve("results");
             String advice =
                     Study.egoist(0, "what-if", folder.resolve("before.csv").toString(), "--quiet", "--out=" + results);
@@ -83,7 +83,7 @@ class WhatIfOnDevTest {
 
             run("deploy --policy=" + policy + " --k=" + k);
             TimeUnit.SECONDS.sleep(EPOCHS * EPOCH_SECONDS);
-            run("measurements --wait=60 --out=after.csv --api=" + api);
+            run("measurements --timeout=60 --wait=60 --out=after.csv --api=" + api);
 
             DoubleSummaryStatistics promised = pathCosts(results, policy);
             double before = meanPath("before");
