@@ -157,7 +157,7 @@ class OwnMeasuresTest {
                 "measure-length-policy",
                 "open over time",
                 "length (ms)");
-        assertHas(egoist(0, "compare", path("out"), "--measure", "open:30", "--ranking"), "value of open at 30 s");
+        assertHas(egoist(0, "compare", path("out"), "--measure", "open:30", "--ranking"), "Value of open at 30 s");
         assertHas(egoist(0, "verify", path("out"), "--allow-programs"), "same: 6 simulations");
 
         runs.write("mine.py", "def measure(history): return 1");
