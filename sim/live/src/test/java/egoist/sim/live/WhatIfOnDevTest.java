@@ -24,10 +24,9 @@ import org.jgrapht.graph.SimpleDirectedWeightedGraph;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Checks the promises of {@code what-if} against the real nodes of {@code egoist node dev}. It measures their overlay,
@@ -38,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * {@code egoist.port} chooses the port of their API.
  */
 @Tag("live")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
 class WhatIfOnDevTest {
     private static final int NODES = 7;
     private static final int EPOCH_SECONDS = 5;
@@ -60,11 +60,24 @@ class WhatIfOnDevTest {
         System.clearProperty("egoist.home");
     }
 
-    /** Without a policy in the last column, the recommended one is deployed. */
-    @ParameterizedTest
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    @CsvSource({"full, k-random, 2, ''", "full, k-random, 4, close-random", "partial, bitcoin, 4, ''"})
-    void theNodesGetThePromisedPaths(String view, String running, int k, String chosen) throws Exception {
+    /** With so few links, {@code close-random} would become a bare ring, and must not be recommended. */
+    @Test
+    void theRecommendationComesTrue() throws Exception {
+        check("full", "k-random", 2, "");
+    }
+
+    @Test
+    void aPolicyWithTheRingKeepsItsPromise() throws Exception {
+        check("full", "k-random", 4, "close-random");
+    }
+
+    @Test
+    void theRecommendationComesTrueWithPartialViews() throws Exception {
+        check("partial", "bitcoin", 4, "");
+    }
+
+    /** @param chosen the policy to deploy; empty for the recommended one */
+    private void check(String view, String running, int k, String chosen) throws Exception {
         Path log = folder.resolve("dev.log");
         Process dev = node("dev --nodes=%d --view=%s --policy=%s --k=%d --epoch=%ds --api-port=%d --for=1200"
                         .formatted(NODES, view, running, k, EPOCH_SECONDS, Integer.getInteger("egoist.port", 0)))
@@ -72,7 +85,11 @@ class WhatIfOnDevTest {
                 .start();
         try {
             String api = awaitApi(dev, log);
-            run("measurements --timeout=60 --wait=60 --out=before.csv --api=" + api);
+            // On a busy machine, the nodes need longer to measure all pairs.
+            while (run("measurements --timeout=60 --wait=60 --api=" + api).contains("nan")) {
+                TimeUnit.SECONDS.sleep(4 * EPOCH_SECONDS);
+            }
+            run("measurements --timeout=60 --out=before.csv --api=" + api);
             Path results = folder.resolve("results");
             String advice =
                     Study.egoist(0, "what-if", folder.resolve("before.csv").toString(), "--quiet", "--out=" + results);
@@ -154,10 +171,11 @@ class WhatIfOnDevTest {
                 .toList();
     }
 
-    private void run(String arguments) throws IOException, InterruptedException {
+    private String run(String arguments) throws IOException, InterruptedException {
         Process process = node(arguments).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), output);
+        return output;
     }
 
     private ProcessBuilder node(String arguments) {

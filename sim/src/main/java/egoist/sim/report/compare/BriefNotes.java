@@ -49,6 +49,8 @@ public final class BriefNotes {
 
     private static final Pattern WORD = Pattern.compile("\\s");
 
+    private static final String REMARK = " \\([^()]*\\)";
+
     private static final String CUT = " ...";
     private static final String PREFIX = "note: ";
     private static final String SEE_DETAILS = "; see --details";
@@ -117,10 +119,12 @@ public final class BriefNotes {
         String statement = PREFIX + counted.apply(note.advising(Remedy.NONE).summary());
         String remedy = counted.apply(note.remedy().text());
         String advice = remedy.isEmpty() ? "" : "; " + remedy;
-        String plain = statement.replaceAll(" \\([^()]*\\)", "");
+        List<String> forms = new ArrayList<>(List.of(statement + advice));
+        forms.add(statement.replaceFirst(REMARK + "$", "") + advice);
+        String plain = statement.replaceAll(REMARK, "");
+        forms.add(plain + advice);
         // A note that is only text, such as a stored one, ends with its advice.
         int end = remedy.isEmpty() && plain.contains("; ") ? plain.lastIndexOf("; ") : plain.length();
-        List<String> forms = new ArrayList<>(List.of(statement + advice, plain + advice));
         starts(plain.substring(0, end), CLAUSE)
                 .forEach(start -> forms.add(start + CUT + plain.substring(end) + advice));
         forms.add(plain + SEE_DETAILS);

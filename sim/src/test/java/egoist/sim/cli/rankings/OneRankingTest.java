@@ -168,8 +168,8 @@ class OneRankingTest {
 
     private static void assertPresents(JsonNode answer, String form, String where) {
         for (JsonNode note : answer.path("note_data")) {
-            // A terminal shortens a long note.
-            String statement = note.path("note").asString().split("[;.] ", 2)[0].replaceFirst("(?<=^.{90}).*", "");
+            // A terminal keeps the fact of a long note, but not its remarks and explanations.
+            String statement = note.path("note").asString().split("[;.] | \\(|, (because|so) ", 2)[0];
             assertEquals(note.path("matters").asBoolean(), form.contains(statement), statement + " in " + where);
         }
         for (JsonNode value : answer.path("values")) {
