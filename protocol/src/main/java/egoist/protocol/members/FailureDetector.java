@@ -156,8 +156,7 @@ final class FailureDetector {
     private void suspect(Case examined, int source) {
         int member = examined.entry.origin();
         // A member that has just refuted a suspicion must pause before it refutes the next.
-        long pause =
-                examined.entry.sequence() == 0 ? 0 : self.config.announcing().intervalMicros();
+        long pause = self.refutationPauseMicros(examined.entry.sequence());
         int hops = Integer.SIZE - Integer.numberOfLeadingZeros(list.living());
         long spreading = hops * self.tickMicros * patience(member);
         examined.phase = Phase.WAITING;

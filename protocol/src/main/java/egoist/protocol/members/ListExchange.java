@@ -25,7 +25,7 @@ final class ListExchange {
 
     private static final int TICKS_PER_COMPARISON = 30;
     private static final int MEMBERS_PER_PART = 8;
-    private static final int FEW_ENTRIES = 8;
+    static final int FEW_ENTRIES = 8;
     private static final int[] NONE = {};
 
     private final MemberContext self;
@@ -46,7 +46,7 @@ final class ListExchange {
         this.downloads = new Downloads(self, list);
         this.news = new Rumours(self, list, Offer::new);
         this.epoch = (self.now() << EPOCH_RANDOM_BITS) + 1 + self.random.nextInt((1 << EPOCH_RANDOM_BITS) - 1);
-        this.repeatedMicros = self.now() - self.config.announcing().intervalMicros();
+        this.repeatedMicros = self.now();
         this.ticks = self.random.nextInt(TICKS_PER_COMPARISON);
     }
 
@@ -71,9 +71,9 @@ final class ListExchange {
         Arrays.stream(self.neighbours).forEach(neighbour -> self.send(neighbour, own));
     }
 
-    /** Shows all members that this peer is alive, but at most once in an {@code announce-interval}. */
+    /** Shows all members that this peer is alive, as soon as the pause after its last refutation is over. */
     void repeatAnnouncement() {
-        repeatDue = self.now() - repeatedMicros < self.config.announcing().intervalMicros();
+        repeatDue = self.now() - repeatedMicros < self.refutationPauseMicros(sequence - 1);
         if (!repeatDue) {
             repeatedMicros = self.now();
             announce(leaving);

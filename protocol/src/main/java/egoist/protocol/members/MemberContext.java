@@ -16,6 +16,9 @@ final class MemberContext {
     private static final long MAX_TICK_MICROS = 1_000_000;
     private static final int TICKS_PER_KEEP_ALIVE = 5;
 
+    /** More would further delay the verdict on a member that fails just after a refutation. */
+    private static final int MAX_DOUBLINGS = 4;
+
     final int id;
     /** The settings at the start. Only their policy and degree can change later. */
     final PeerConfig config;
@@ -56,6 +59,14 @@ final class MemberContext {
     void ping(int member) {
         counters.pingsSent++;
         send(member, new Ping(now()));
+    }
+
+    /**
+     * Returns how long a member waits after an entry before it refutes a suspicion. Anybody can raise suspicions and all
+     * receive each refutation, so the pause doubles with each entry of a run, up to a limit.
+     */
+    long refutationPauseMicros(long sequence) {
+        return sequence <= 0 ? 0 : config.announcing().intervalMicros() << Math.min(sequence - 1, MAX_DOUBLINGS);
     }
 
     long pingTimeoutMicros() {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,22 @@ class MemberListTest {
         assertArrayEquals(NOBODY, world.withWrongLists());
     }
 
+    /** On an overloaded machine, every ping and handshake times out. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void suspicionsEndWithTheOverloadThatCausedThem(long seed) {
+        MemberWorld world = MemberWorld.of(BOUNDED, 20, seed);
+        IntBinaryOperator usual = world.delay;
+        world.delay = (from, to) -> world.random.nextInt(12_000_000);
+        world.handshakeMicros = 20 * SECOND;
+        world.run(300).delay = usual;
+        world.handshakeMicros = 0;
+        world.run(120).secondsUntilListsAreRight(5, 120);
+        assertEquals(1, world.run(120).parts());
+        world.listener = (from, to, message) -> assertFalse(message instanceof ListMessage.Suspicion);
+        world.run(120);
+    }
+
     @Test
     void theOverlayOutlivesItsFirstMembersAndAnyMemberIntroduces() {
         MemberWorld world =
@@ -92,8 +109,14 @@ class MemberListTest {
     }
 
     @Test
-    void aLiarCannotMakeAnyMemberCountAsFailed() {
-        accuseAll(20, 60);
+    void aLiarCannotMakeAnyMemberCountAsFailedAndCausesFewAnnouncements() {
+        MemberWorld world = accuseAll(20, 400);
+        // They come at once, after pauses of 5, 10, 20 and 40 s, and then every 80 s.
+        IntStream.range(1, 20)
+                .forEach(id -> assertEquals(9.0, (double) entry(world, id, id).sequence(), 1));
+        world.crash(1);
+        world.crash(3);
+        world.secondsUntilListsAreRight(5, 80 + 40);
     }
 
     @Test
@@ -103,7 +126,7 @@ class MemberListTest {
     }
 
     /** Lets member 0 accuse the latest entries of all others once a second. A quarter of them cannot be pinged. */
-    private static void accuseAll(int members, int seconds) {
+    private static MemberWorld accuseAll(int members, int seconds) {
         MemberWorld world = new MemberWorld(members, 7, recipe(BOUNDED));
         world.hidden = id -> id % 4 == 3;
         world.joinWithin(members, 10).run(30);
@@ -118,8 +141,8 @@ class MemberListTest {
             world.run(1);
         }
         assertEquals(0, world.run(50).deaths());
-        long refutations = entry(world, 1, 1).sequence();
-        assertTrue(refutations > 0 && refutations <= seconds / 5 + 2, "at most one in an announce-interval");
+        assertTrue(entry(world, 1, 1).sequence() > 0);
+        return world;
     }
 
     @Test
