@@ -123,10 +123,13 @@ record LinkFrameDispatch(
     @Override
     public boolean ofPartialView(LinkConnection from, LinkEnvelope frame) {
         return base.context.hasPartialView()
-                && (frame.hasView()
-                        ? base.views.receive(
-                                from.local(), from.node(), frame.getView().toByteArray())
-                        : base.comparison.compare(from, frame.getRecordDigests()));
+                && switch (frame.getBodyCase()) {
+                    case VIEW ->
+                        base.views.receive(
+                                from.local(), from.node(), frame.getView().toByteArray());
+                    case RECORD_OFFER -> base.offers.received(from, frame.getRecordOffer());
+                    default -> base.comparison.compare(from, frame.getRecordDigests());
+                };
     }
 
     @Override

@@ -19,6 +19,7 @@ import egoist.node.transport.member.LostMembers;
 import egoist.node.transport.member.ProbeKeys;
 import egoist.node.transport.member.Sightings;
 import egoist.node.transport.partial.RecordComparison;
+import egoist.node.transport.partial.RecordOffers;
 import egoist.node.transport.partial.UdpWatch;
 import egoist.node.transport.partial.ViewTransport;
 import egoist.node.transport.peer.OwnRecord;
@@ -27,6 +28,7 @@ import egoist.node.transport.probe.Pinger;
 import egoist.node.transport.probe.ProbeSocket;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.util.function.Consumer;
 
 /**
  * The lower half of a node's network layer: its sockets, and the parts that get a frame or a ping to a member. {@link
@@ -48,6 +50,7 @@ final class TransportBase {
     final UdpWatch udp;
     final ViewTransport views;
     final RecordComparison comparison;
+    final RecordOffers offers;
     final OwnRecord own;
     final Membership membership;
     final PeerInput delivery;
@@ -94,10 +97,12 @@ final class TransportBase {
         this.udp = new UdpWatch(context, links, pinger);
         this.views = new ViewTransport(context, keys, probes, outbound, pinger, udp, delivery);
         this.comparison = new RecordComparison(directory, links, lost::isAlive);
+        this.offers = new RecordOffers(directory, links);
         RenewedRecords renewed = new RenewedRecords(links, clock);
         this.own = new OwnRecord(directory, context.verifier(), clock, reporter, context::endpointsNow, renewed::send);
         this.membership = new Membership(directory, context.verifier(), outbound::sendFrame);
-        directory.onRenewal(renewed::passOn);
+        Consumer<KnownNode> spread = context.hasPartialView() ? offers::offer : renewed::send;
+        directory.onRenewal(node -> renewed.passOn(node, spread));
         directory.onReplacement(sightings::renewed);
     }
 

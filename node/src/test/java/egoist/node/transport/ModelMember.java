@@ -143,7 +143,7 @@ final class ModelMember implements FrameLinks, SecretFiles.Effects {
 
     /** Makes this node pass on the new records of others, as real nodes do. */
     void floodRecords() {
-        directory.onRenewal(renewed::passOn);
+        directory.onRenewal(node -> renewed.passOn(node, renewed::send));
     }
 
     void inherit(ModelMember earlier) {

@@ -30,21 +30,30 @@ class MemberListFiguresTest {
     /** A record with a certificate, which a node sends ahead of an entry or a join reply that names its member. */
     private static final int RECORD_BYTES = 636;
 
+    /** The frames in which a node offers a changed record to a neighbour, and requests it. */
+    private static final int OFFER_BYTES = 34;
+
+    private static final int REQUEST_BYTES = 25;
+
     /** What a peer with a full view sends for each member, as simulated among 30 and 100. */
     private static final double FULL_VIEW_KBPS_PER_MEMBER = 0.267;
 
-    private static final class Traffic implements MemberWorld.Listener {
+    private static final class Traffic {
         private long peer;
         private long pings;
         private long list;
         private long records;
 
-        @Override
-        public void sent(int from, int to, Message message) {
+        private void count(MemberWorld world, int to, Message message) {
             int bytes = MessageCodec.wireBytes(message);
             if (message instanceof DatabaseSync sync) {
                 list += bytes;
                 records += (long) RECORD_BYTES * sync.announcements().length;
+                // A short batch is news of restarts, whose records are offered on. A long one is a newcomer's download.
+                if (world.isPresent(to) && sync.announcements().length <= ListExchange.FEW_ENTRIES) {
+                    long offers = (long) OFFER_BYTES * world.peer(to).floodTargets().length;
+                    records += (REQUEST_BYTES + offers) * sync.announcements().length;
+                }
             } else if (message instanceof JoinReply reply) {
                 list += bytes;
                 records += (long) RECORD_BYTES * reply.members().length;
@@ -90,7 +99,7 @@ class MemberListFiguresTest {
         double memberSeconds = 0;
         for (int seed = 1; seed <= seeds; seed++) {
             MemberWorld world = churning(members, seed, warmUp + measured).run(warmUp);
-            world.listener = traffic;
+            world.listener = (from, to, message) -> traffic.count(world, to, message);
             for (long second = 0; second < measured; second += 10) {
                 memberSeconds += 10.0 * world.run(10).present().length;
             }

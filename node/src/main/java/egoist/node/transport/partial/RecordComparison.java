@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Keeps the records of the living members up to date. A changed record is flooded once. A node that misses it, as in a
+ * Keeps the records of the living members up to date. A changed record is offered once. A node that misses it, as in a
  * partition, would keep an old key or an expiring certificate for ever, because with a partial view the record's owner
  * may never ping it. Neighbours therefore compare digests of their records in turn, and request the later ones.
  */

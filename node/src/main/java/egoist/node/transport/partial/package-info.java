@@ -4,7 +4,7 @@
  *
  * <p>Read {@link ViewTransport} first: it carries the peer's shuffles and surveys, in the
  * format of {@code ViewDatagram}. {@code UdpWatch} notices that UDP is blocked, {@code DemandPings} measures round
- * trips on request, and {@code RecordComparison} keeps the members' records up to date.
+ * trips on request, and {@code RecordOffers} and {@code RecordComparison} keep the members' records up to date.
  */
 @NullMarked
 package egoist.node.transport.partial;

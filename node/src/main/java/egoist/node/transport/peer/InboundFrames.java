@@ -396,7 +396,7 @@ public final class InboundFrames implements LinkConnection.FrameReceiver {
             case EXPIRIES ->
                 verify(from, "a malformed certificate", () -> hooks.expiries(from, envelope.getExpiries()));
             case RELAYED_LETTER -> hooks.relayed(from, envelope.getRelayedLetter());
-            case VIEW, RECORD_DIGESTS -> {
+            case VIEW, RECORD_DIGESTS, RECORD_OFFER -> {
                 if (!hooks.ofPartialView(from, envelope)) {
                     gate.refuse(from, new AnnouncementGate.Fault("malformed", 20));
                 }

@@ -7,6 +7,7 @@ import egoist.node.transport.frame.FrameLinks;
 import egoist.node.transport.frame.LinkFrames;
 import egoist.node.transport.member.KnownNode;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Floods a node's updated record, the signed statement of its keys and addresses: each node forwards the new record
@@ -30,10 +31,14 @@ public final class RenewedRecords {
         this.links = links;
     }
 
-    /** Forwards another node's record, subject to the rate limit. */
-    public void passOn(KnownNode node) {
+    /**
+     * Passes another node's record on, subject to the rate limit.
+     *
+     * @param spread either {@link #send}, or an offer of the record
+     */
+    public void passOn(KnownNode node, Consumer<KnownNode> spread) {
         if (limit.tryTake(1)) {
-            send(node);
+            spread.accept(node);
         }
     }
 
