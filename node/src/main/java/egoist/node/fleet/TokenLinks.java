@@ -126,14 +126,14 @@ public record TokenLinks(boolean bothWays, Map<String, String> values) {
     /** Returns the stated settings in the form in which they are compared and printed. */
     Map<String, String> canonical() {
         Map<String, String> canonical = stated();
-        canonical.put("policy", policy().canonical().yaml());
+        canonical.put("policy", policy().canonical(hasPartialView()).yaml());
         return canonical;
     }
 
     /** Returns the policy, the metric and k in the words of {@code status}. The token must state its settings. */
     public String text() {
-        return policy().canonical().yaml() + " on " + values.getOrDefault("metric", "delay") + ", k " + values.get("k")
-                + (hasPartialView() ? ", with a partial view" : "");
+        return policy().canonical(hasPartialView()).yaml() + " on " + values.getOrDefault("metric", "delay") + ", k "
+                + values.get("k") + (hasPartialView() ? ", with a partial view" : "");
     }
 
     /** Returns whether an item of {@code /v1/members} has this policy and k. A program is compared by its name. */
@@ -144,7 +144,7 @@ public record TokenLinks(boolean bothWays, Map<String, String> values) {
                         ? member.path("policy").asString("").equals(policy.name())
                         : member.path("policyEntry")
                                 .asString("")
-                                .equals(policy.canonical().yaml()));
+                                .equals(policy.canonical(hasPartialView()).yaml()));
     }
 
     /**
@@ -159,7 +159,7 @@ public record TokenLinks(boolean bothWays, Map<String, String> values) {
         return accepted;
     }
 
-    private boolean hasPartialView() {
+    boolean hasPartialView() {
         return "partial".equals(values.get(NodeFormat.VIEW));
     }
 

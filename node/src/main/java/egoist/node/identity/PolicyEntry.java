@@ -63,15 +63,15 @@ public record PolicyEntry(String name, Map<String, Object> options) {
             }
         }
         PolicyEntry entry = new PolicyEntry(withoutFolder(recipe.policy()), options);
-        return own == null ? entry.canonical() : entry;
+        return own == null ? entry.canonical(recipe.hasPartialView()) : entry;
     }
 
     /**
      * Returns the entry that makes the simulator run the same policy as a node runs with this entry. It omits the
      * options that repeat a built-in policy's defaults. If the policy models another system and a node adds ring links
-     * to it, the result states that option.
+     * to it, the result states that option. A partial view has no ring, and there the simulator has a node's default.
      */
-    public PolicyEntry canonical() {
+    public PolicyEntry canonical(boolean partialView) {
         Registry<WiringPolicy> builtIn = WiringPolicies.registry();
         if (!builtIn.names().contains(name)) {
             return this;
@@ -83,7 +83,11 @@ public record PolicyEntry(String name, Map<String, Object> options) {
         }
         if (isPublished()
                 && PUBLISHED_POLICIES.get(name).create(Map.of()).connectivity() == WiringPolicy.Connectivity.RING) {
-            stated.putIfAbsent(EntryLimits.RING.name(), true);
+            if (partialView) {
+                stated.remove(EntryLimits.RING.name(), true);
+            } else {
+                stated.putIfAbsent(EntryLimits.RING.name(), true);
+            }
         }
         return new PolicyEntry(name, stated);
     }

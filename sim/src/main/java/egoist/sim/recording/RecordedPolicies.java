@@ -95,12 +95,13 @@ final class RecordedPolicies {
         return lines;
     }
 
-    private static String entry(MemberPolicy policy) {
+    private String entry(MemberPolicy policy) {
         Map<String, String> entry = new LinkedHashMap<>(Map.of("policy", policy.name()));
         policy.options().forEach(entry::putIfAbsent);
-        if (PolicyProfile.orOwn(policy.name()).has(PolicyProfile.Trait.OTHER_SYSTEM)
+        if (!"partial".equals(recording.setup.protocol().get("view"))
+                && PolicyProfile.orOwn(policy.name()).has(PolicyProfile.Trait.OTHER_SYSTEM)
                 && policy.builtIn().orElseThrow().connectivity() == WiringPolicy.Connectivity.RING) {
-            // A node keeps the ring that the simulator would leave out.
+            // A node keeps the ring that the simulator would leave out. A partial view has none.
             entry.put(EntryLimits.RING.name(), "true");
         }
         return flow(entry);
