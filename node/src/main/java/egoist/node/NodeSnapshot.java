@@ -160,7 +160,9 @@ record NodeSnapshot(
         Member.Reach reach =
                 hidden || state == Member.State.ALIVE ? reach(global, transport.reach()) : Member.Reach.DIRECT;
         // A measurement between nodes that cannot connect describes a route that links and streams cannot use.
-        boolean measured = reach == Member.Reach.DIRECT || reach == Member.Reach.CALLS_BACK;
+        boolean connects = reach == Member.Reach.DIRECT || reach == Member.Reach.CALLS_BACK;
+        // With a partial view, no further ping would replace the last round trip to a member that is gone.
+        boolean measured = connects && (state == Member.State.ALIVE || !transport.hasPartialView());
         return new Member(
                 transport.text(id),
                 card == null ? "" : card.name(),

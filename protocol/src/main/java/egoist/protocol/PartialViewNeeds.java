@@ -20,7 +20,8 @@ public final class PartialViewNeeds {
     /** Returns why a policy cannot run, as text that continues its name; empty if it can. */
     public static Optional<String> refusal(WiringPolicy policy) {
         return !policy.reads(DeclaredPolicy.ANY_DEGREE).isDeclared()
-                ? Optional.of("needs link state or a list of all members, and a peer with a partial view has neither")
+                ? Optional.of(
+                        "needs link state or all members as candidates, and a peer with a partial view has neither")
                 : Optional.empty();
     }
 

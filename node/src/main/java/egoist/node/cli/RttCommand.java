@@ -40,6 +40,10 @@ final class RttCommand extends Reading {
     @Override
     void print(JsonNode document, PrintWriter out) {
         String ends = Texts.label(document.path("from")) + " to " + Texts.label(document.path("to"));
+        if (!document.path("alive").asBoolean(true)) {
+            out.println(ends + ": unknown, because one of them has failed or left");
+            return;
+        }
         if (!document.has("rttMicros")) {
             String metric = document.path("metric").asString("delay");
             out.println(ends + ": unknown"

@@ -52,8 +52,9 @@ public final class DegreeNotes {
                 0,
                 status.path("cost").path("unreachable").asInt(0)
                         - ReachNotes.withoutTcp(status).size());
-        boolean self = status.path("cost").path("reachable").asInt(0) > 0
-                && status.path("inLinks").asInt(0) == 0;
+        int leadingHere = status.path("inLinks").asInt(0)
+                + (isBothWays(recipe) ? status.path("outLinks").asInt(0) : 0);
+        boolean self = status.path("cost").path("reachable").asInt(0) > 0 && leadingHere == 0;
         if ((others == 0 && !self) || ReachNotes.isCutOff(status)) {
             return List.of();
         }

@@ -394,11 +394,17 @@ public final class Examination {
                     "the node is not ready: " + status.path("notReady").asString());
         }
         for (JsonNode refusal : status.path("refusals")) {
-            found(
-                    Verdict.NOTE,
-                    "refused",
-                    refusal.path("address").asString() + ": "
-                            + refusal.path("text").asString());
+            String text = refusal.path("address").asString() + ": "
+                    + refusal.path("text").asString();
+            if (status.has("notReady") && refusal.path("reason").asString().endsWith("view")) {
+                String other = config.recipe().hasPartialView() ? "full" : "partial";
+                found(
+                        Verdict.FAILED,
+                        "refused",
+                        text + ". Set 'protocol.view: " + other + "' here, and restart the node");
+            } else {
+                found(Verdict.NOTE, "refused", text);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package egoist.node.fleet;
 
+import egoist.cli.UserError;
 import egoist.io.Shell;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeFormat;
@@ -98,8 +99,18 @@ public final class LinkSetup {
         }
     }
 
-    /** Writes the settings of a token. A token of an earlier version states only whether links are used both ways. */
+    /**
+     * Writes the settings of a token. A token of an earlier version states only whether links are used both ways.
+     *
+     * @throws UserError if this node is set to the other view
+     */
     public void join(TokenLinks inviter) {
+        String view = inviter.hasPartialView() ? "partial" : "full";
+        if (!chosen(NodeFormat.VIEW).orElse(view).equals(view)) {
+            throw new UserError(
+                    "the token's overlay has " + view + " views, and its members refuse a node with another view:"
+                            + " omit --view, or remove protocol.view from this node's file");
+        }
         if (!inviter.values().isEmpty()) {
             inherit(inviter);
         } else if (inviter.bothWays()) {

@@ -186,7 +186,10 @@ final class Documents {
         ReachDocuments reach = new ReachDocuments(view.members());
         Map<String, LinkSettings> stated = view.linkSettings();
         for (Member known : view.members()) {
-            if (known.state() == Member.State.LEFT && AdminClientNames.includes(known.name())) {
+            // The name of a member that is no longer admitted has gone with its record.
+            boolean removed = known.name().isEmpty()
+                    && (known.state() == Member.State.FAILED || known.state() == Member.State.LEFT);
+            if (removed || (known.state() == Member.State.LEFT && AdminClientNames.includes(known.name()))) {
                 continue;
             }
             ObjectNode member = members.addObject()
@@ -393,8 +396,11 @@ final class Documents {
         ObjectNode document = document();
         name(document.putObject("from"), snapshot, from, id(snapshot, from));
         name(document.putObject("to"), snapshot, to, id(snapshot, to));
+        boolean alive = snapshot.vertices().get(from).alive()
+                && snapshot.vertices().get(to).alive();
+        document.put("alive", alive);
         RoundTrip.between(snapshot, from, to, view.status().metric())
-                .filter(trip -> !LinkSettingsDocuments.isNominal(trip, view))
+                .filter(trip -> alive && !LinkSettingsDocuments.isNominal(trip, view))
                 .ifPresent(trip -> document.put("rttMicros", trip.micros()).put("how", trip.how()));
         document.put("metric", view.status().metric());
         return document;

@@ -343,9 +343,16 @@ public final class NodeTransport implements AutoCloseable {
         return context.directory().self().endpoints();
     }
 
-    /** Returns the recent refusals by other nodes that make this node wait before it dials those nodes again. */
+    /**
+     * Returns the recent refusals by other nodes that make this node wait before it dials those nodes again. All members
+     * refuse the other view, so one such refusal stands for the rest.
+     */
     public List<Refusal> refusals() {
-        return base.links.refusals();
+        List<Refusal> all = base.links.refusals();
+        return Stream.concat(
+                        all.stream().filter(Refusal::isAboutView).limit(1),
+                        all.stream().filter(one -> !one.isAboutView()))
+                .toList();
     }
 
     /** Returns a sentence for each node that has lately refused a connection or a link. */

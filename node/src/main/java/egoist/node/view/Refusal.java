@@ -9,4 +9,9 @@ package egoist.node.view;
  * @param text a sentence that states which side refused and why
  * @param againSeconds the time until the next attempt
  */
-public record Refusal(String address, String reason, String text, long againSeconds) {}
+public record Refusal(String address, String reason, String text, long againSeconds) {
+    /** Returns whether one end has a full view, and the other a partial one. */
+    public boolean isAboutView() {
+        return reason.endsWith("view");
+    }
+}

@@ -39,6 +39,14 @@ class ViewSettingTest extends InvitingMachines {
         assertRefused(run("invite", "a", "", "--view=full"), "applies only when creating an overlay");
     }
 
+    @ParameterizedTest
+    @CsvSource({"partial, full", "full, partial"})
+    void joinRefusesTheOtherViewBeforeItRedeemsTheToken(String overlays, String other) {
+        String token = invite("a", "--name=a", "--for=b", "--view=" + overlays);
+        assertRefused(run("join", "b", token, "--view=" + other), "the token's overlay has " + overlays + " views");
+        assertFalse(Files.exists(file("b")));
+    }
+
     @Test
     void theDefaultViewIsFull() {
         join("b", invite("a", "--name=a"), "--name=b");

@@ -21,8 +21,9 @@ class DegreeNotesTest {
                 DegreeNotes.unreached(
                         new PeerRecipe(6, "best-response", Map.of("links", links), "delay", Map.of()),
                         JsonMapper.shared()
-                                .readTree("{\"inLinks\": %d, \"cost\": {\"reachable\": 6, \"unreachable\": %d}}"
-                                        .formatted(inLinks, unreachable))));
+                                .readTree(
+                                        "{\"outLinks\": 1, \"inLinks\": %d, \"cost\": {\"reachable\": 6, \"unreachable\": %d}}"
+                                                .formatted(inLinks, unreachable))));
     }
 
     @Test
@@ -31,6 +32,7 @@ class DegreeNotesTest {
         assertTrue(advice("one-way", 2, 1)
                 .matches("no links lead to 2 members.*balanced-best-response.* on all members.*"));
         assertTrue(advice("one-way", 0, 0).startsWith("no links lead to this node"));
+        assertEquals("", advice("both-ways", 0, 0));
         assertTrue(advice("both-ways", 1, 1).contains("on the other members"));
     }
 

@@ -3,6 +3,7 @@ package egoist.node.transport.admission;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import egoist.io.FileTrouble;
+import egoist.node.address.AdminClientNames;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.Expiry;
 import egoist.node.identity.GlobalId;
@@ -132,7 +133,9 @@ public final class SecretFiles {
         for (Membership.Dropped dropped : membership.dropInvalid()) {
             KnownNode node = dropped.record();
             String detail = node.name() + " is no longer admitted: " + dropped.reason();
-            effects.report(new NodeEvent(NodeEvent.Kind.WARNING, node.id().toString(), "not-admitted", detail));
+            if (!AdminClientNames.includes(node.name())) { // its certificate is meant to expire
+                effects.report(new NodeEvent(NodeEvent.Kind.WARNING, node.id().toString(), "not-admitted", detail));
+            }
         }
         effects.closeLinks(id -> !membership.isMember(id));
         exchange.poll();
