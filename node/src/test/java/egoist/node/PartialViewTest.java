@@ -12,6 +12,11 @@ import egoist.node.http.About;
 import egoist.node.http.AdminOperations;
 import egoist.node.http.StatusServer;
 import egoist.node.http.Token;
+import egoist.node.identity.AuthorityFolder;
+import egoist.node.identity.CertificateAuthority;
+import egoist.node.identity.CertificateFiles;
+import egoist.node.identity.Credentials;
+import egoist.node.identity.DenyList;
 import egoist.node.rig.Await;
 import egoist.node.rig.LocalOverlay;
 import egoist.node.rig.StreamOverlay;
@@ -21,19 +26,29 @@ import egoist.node.topic.CatchUp;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.Subscription;
 import egoist.node.topic.TopicMessage;
+import egoist.node.transport.member.NodeRecords;
 import egoist.node.view.Member;
+import egoist.node.wire.Records;
+import egoist.node.wire.SignedRecord;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.overlay.Wiring;
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -110,7 +125,7 @@ class PartialViewTest {
     @ParameterizedTest
     @ValueSource(strings = {"full", "partial"})
     void streamsAndMessagesOutlastTheFirstNodeAndAnyMemberIntroducesANewcomer(String view) throws Exception {
-        overlay.recipe = view.equals("full") ? LocalOverlay.fast(2) : overlay.recipe;
+        overlay.recipe = LocalOverlay.fast(2, view);
         List<Node> nodes = start(5);
         try (TestService echo = new TestService(TestService.Work::echo);
                 Subscription meter = session(nodes.get(4));
@@ -132,6 +147,56 @@ class PartialViewTest {
         Node full = overlay.start(settings(1).withPeer(PeerRecipe.bestResponse(2)));
         await("the refusal", () -> full.status().notReady().contains("n0 has a partial view and n1 a full one"));
         assertEquals(1, partial.members().size());
+    }
+
+    /** Each member opens one link, so some are linked neither to the issuer nor to each other. */
+    @Test
+    void dueCertificatesAreRenewedAndAllMembersLearnOfThat() throws Exception {
+        overlay.recipe = LocalOverlay.partial(LocalOverlay.fast(1));
+        CertificateAuthority authority = CertificateAuthority.create(LocalOverlay.NAME, Duration.ofDays(3650));
+        Path issuer = directory.resolve("keys0/ca");
+        authority.store(issuer.resolve("ca.p12"), "secret".toCharArray());
+        Files.writeString(issuer.resolve("ca.password"), "secret");
+        AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
+        for (int number = 0; number < 5; number++) {
+            Path keys = Files.createDirectories(directory.resolve("keys" + number));
+            try (AuthorityFolder folder = AuthorityFolder.open(authority, issuer, Instant::now)) {
+                folder.issue("n" + number, null).store(keys.resolve("node.p12"), new char[0]);
+            }
+            authority.writeCertificate(keys.resolve("ca.crt"));
+            NodeSettings usual = settings(number);
+            Path data = Files.createDirectories(usual.dataDirectory());
+            Credentials credentials = Credentials.certified(
+                    new CertificateFiles(
+                            LocalOverlay.NAME, keys.resolve("node.p12"), null, keys.resolve("ca.crt"), data),
+                    DenyList.empty(),
+                    () -> Instant.now().plus(ahead.get()));
+            overlay.start(NodeSettings.of(LocalOverlay.NAME, usual.listen(), data, credentials, overlay.recipe)
+                    .withLimits(usual.limits())
+                    .withBootstraps(usual.bootstraps()));
+        }
+        await("the joins", overlay::whole);
+        ahead.set(Duration.ofDays(100));
+        Instant later = Instant.now().plus(Duration.ofDays(400));
+        for (Node node : overlay.nodes) {
+            Await.until(
+                    "the renewed records",
+                    () -> storedExpiries(node).filter(later::isBefore).count() == 4,
+                    overlay::snapshot);
+        }
+        await("the overlay", overlay::whole);
+    }
+
+    private static Stream<Instant> storedExpiries(Node node) throws IOException, CertificateException {
+        Path file = node.settings().dataDirectory().resolve("nodes");
+        Stream.Builder<Instant> expiries = Stream.builder();
+        byte[] stored = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+        for (SignedRecord record : Records.parseFrom(stored).getRecordsList()) {
+            expiries.add(NodeRecords.certificate(record.getCertificate())
+                    .getNotAfter()
+                    .toInstant());
+        }
+        return expiries.build();
     }
 
     @Test

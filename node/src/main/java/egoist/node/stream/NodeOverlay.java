@@ -28,7 +28,7 @@ import javax.net.ssl.SSLSocket;
  */
 final class NodeOverlay implements Overlay {
     /** How long the list of relays is cached. Computing the list reads the record of every member. */
-    private static final long RELAYS_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    static final long RELAYS_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final long BYTES_PER_KBIT = 125;
     private static final double BYTES_PER_MBIT = 125_000;

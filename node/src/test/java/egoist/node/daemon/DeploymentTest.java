@@ -6,10 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import egoist.journal.Replay;
-import egoist.node.NodeSettings;
-import egoist.node.cli.TestCommands;
 import egoist.node.client.StoredMembers;
-import egoist.node.config.NodeConfigReader;
 import egoist.node.fleet.LocalAuthority;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.DeploymentStore;
@@ -17,175 +14,25 @@ import egoist.node.rig.Await;
 import egoist.node.rig.Loopback;
 import egoist.node.wire.DeployedLinks;
 import egoist.node.wire.StatedLinks;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Deploys and reloads policies with the commands of the manual. The nodes run in this process, and their seconds pass quickly. */
+/** Deploys and reloads policies with the commands of the manual. */
 @Timeout(600)
 @Tag("slow")
-class DeploymentTest {
-    @TempDir
-    private Path directory;
-
-    /** Only the thread of {@link #clock} uses the supervisors. */
-    private final Map<String, NodeSupervisor> running = new HashMap<>();
-
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
-
-    private final AtomicInteger polls = new AtomicInteger();
-
-    private record Run(int code, String text) {
-        Run has(String... parts) {
-            Stream.of(parts).forEach(part -> assertTrue(text.contains(part), part + " is not in " + text));
-            return this;
-        }
-
-        Run ends(int expected) {
-            assertEquals(expected, code, text);
-            return this;
-        }
-    }
-
-    @BeforeEach
-    void startClock() {
-        var unused = clock.scheduleWithFixedDelay(
-                () -> {
-                    running.values().forEach(NodeSupervisor::poll);
-                    polls.incrementAndGet();
-                },
-                0,
-                200,
-                TimeUnit.MILLISECONDS);
-    }
-
-    @AfterEach
-    void stopAll() throws Exception {
-        for (String machine : List.copyOf(running.keySet())) {
-            stop(machine);
-        }
-        clock.shutdownNow();
-    }
-
-    private Path file(String machine) {
-        return directory.resolve(machine).resolve("node.yaml");
-    }
-
-    private Run run(String machine, String input, String command, String... flags) {
-        List<String> words = new ArrayList<>(List.of(command.split(" ")));
-        words.addAll(List.of("-c", file(machine).toString()));
-        if (Files.notExists(file(machine))) {
-            words.addAll(List.of(
-                    "--no-start",
-                    "--listen=" + Loopback.freeEndpoint(),
-                    "--api.listen=127.0.0.1:0",
-                    "--log.level=error"));
-        }
-        words.addAll(List.of(flags));
-        String[] arguments = words.toArray(String[]::new);
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int code = TestCommands.commandLine(
-                        Map.of(), new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), arguments)
-                .setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(err, true))
-                .execute(arguments);
-        return new Run(code, code == 0 && command.equals("invite") ? out.toString() : out + err.toString());
-    }
-
-    private Run at(String machine, String command, String... flags) {
-        return run(machine, "", command, flags);
-    }
-
-    private Run deploy(String... flags) {
-        return at("server", "deploy", flags);
-    }
-
-    private void start(String machine) throws Exception {
-        NodeConfigReader reader = new NodeConfigReader(Map.of());
-        Supplier<StartConfig> read = () -> StartConfig.read(reader, file(machine), List.of());
-        clock.submit(() -> {
-                    NodeSupervisor supervisor = new NodeSupervisor(
-                            read.get(),
-                            read,
-                            () -> new NodeConfigReader(Map.of()).read(file(machine), List.of()),
-                            new StartSummary(NodeSettings.Role.MEMBER, new PrintWriter(new StringWriter())),
-                            restarts -> {});
-                    running.put(machine, supervisor);
-                    supervisor.start();
-                    return supervisor;
-                })
-                .get();
-    }
-
-    private void stop(String machine) throws Exception {
-        clock.submit(() -> running.remove(machine).close()).get();
-    }
-
-    /** Founds an overlay, and returns the token of the member {@code late}. */
-    private String found(String... flags) throws Exception {
-        List<String> all = new ArrayList<>(List.of(
-                "--name=server",
-                "--for=late",
-                "--protocol.boot-delay=300ms",
-                "--protocol.join-retry=300ms",
-                "--protocol.ping=3s",
-                "--protocol.drain=0s"));
-        all.addAll(List.of(flags));
-        String token = at("server", "invite", all.toArray(String[]::new)).ends(0).text;
-        start("server");
-        return token;
-    }
-
-    private void join(String machine, String token, String... flags) throws Exception {
-        run(machine, token, "join", flags).ends(0);
-        start(machine);
-        at(machine, "status", "--wait=" + Await.DEADLINE.toSeconds()).ends(0);
-    }
-
-    private void add(String machine, String... flags) throws Exception {
-        join(machine, at("server", "invite", "--for=" + machine).ends(0).text, flags);
-    }
-
-    private void await(String machine, String command, String part) throws Exception {
-        await(machine, command, text -> text.contains(part));
-    }
-
-    private void await(String machine, String command, Predicate<String> output) throws Exception {
-        Await.until(command, () -> output.test(at(machine, command).text), () -> at(machine, command));
-    }
-
-    private void edit(String machine, String key, String value) throws IOException {
-        Files.writeString(
-                file(machine), Files.readString(file(machine)).replaceFirst("(?m)^" + key + ":.*", key + ": " + value));
-    }
-
+class DeploymentTest extends RunningMachines {
     @Test
     void allFollowUnlessTheirOperatorHasChosenAlsoAfterAnAbsence() throws Exception {
         String oldToken = found("--policy={policy: close-random, close: 0}");
@@ -203,11 +50,11 @@ class DeploymentTest {
                 .has("undo it: egoist node deploy --policy '{policy: close-random, close: 0, ring: true}' --k 6");
         assertEquals(before, Files.readString(file("server")));
         at("server", "status").has("best-response on delay, k 3, links one-way");
-        assertTrue(at("server", "config show", "--origin").text.matches("(?s).*\nk +3 +deployment [0-9]+ .*"));
-        run("new", at("server", "invite", "--for=new").text, "join").has("best-response on delay, k 3");
+        assertTrue(at("server", "config show", "--origin").text().matches("(?s).*\nk +3 +deployment [0-9]+ .*"));
+        run("new", at("server", "invite", "--for=new").text(), "join").has("best-response on delay, k 3");
 
         edit("server", "k", "4");
-        assertFalse(at("server", "reload").has("k is '4', was '3'").text.contains("note:"));
+        assertFalse(at("server", "reload").has("k is '4', was '3'").text().contains("note:"));
         edit("server", "k", "6");
         at("server", "reload").has("k is '3', was '4'", "remove k from the comment");
 
@@ -224,15 +71,16 @@ class DeploymentTest {
 
     @Test
     void aRepeatedJoinDoesNotBlameTheMembersFileForADeployment() throws Exception {
-        String first = at("server", "invite", "--name=server", "--for=laptop").ends(0).text;
+        String first =
+                at("server", "invite", "--name=server", "--for=laptop").ends(0).text();
         start("server");
         join("laptop", first);
         deploy("--policy=k-closest", "--k=4").ends(0);
         await("laptop", "status", "k-closest");
         stop("laptop");
-        String again = at("server", "invite", "--for=laptop").ends(0).text;
+        String again = at("server", "invite", "--for=laptop").ends(0).text();
         Run joined = run("laptop", again, "join", "--no-start").ends(0).has("follows the overlay's latest deployment");
-        assertFalse(joined.text.contains("win over"), joined.text);
+        assertFalse(joined.text().contains("win over"), joined.text());
     }
 
     @Test
@@ -253,7 +101,7 @@ class DeploymentTest {
                 .ends(0)
                 .has("contacts the others itself", ": k-closest, k 1", "switched: late\n", "absent: server");
         await("late", "members --state=alive", text -> !text.contains("courier"));
-        assertFalse(at("late", "members").text.contains("courier"));
+        assertFalse(at("late", "members").text().contains("courier"));
         deploy("--k=3", "--wait=0").ends(0);
         await("late", "status", "k-closest on delay, k 3");
         stop("late");
@@ -371,12 +219,12 @@ class DeploymentTest {
                 () -> {
                     String name = runs.size() % 2 == 0 ? "k-closest" : "k-random";
                     runs.add(0, deploy("--policy={policy: " + name + ", ring: false}", "--k=1"));
-                    return runs.get(0).has("switched: a, b, c, d, server\n").code != 0;
+                    return runs.get(0).has("switched: a, b, c, d, server\n").code() != 0;
                 },
                 () -> runs);
         runs.get(0).ends(1).has("are missing", "went missing after this deployment\nto undo it: egoist node deploy");
         deploy("--policy=balanced-best-response", "--k=4").ends(0).has("switched: a, b, c, d, server\n");
-        Await.until("all paths", () -> !deploy("--check").text.contains("are missing"), () -> deploy("--check"));
+        Await.until("all paths", () -> !deploy("--check").text().contains("are missing"), () -> deploy("--check"));
     }
 
     @Test
@@ -409,19 +257,6 @@ class DeploymentTest {
         at("shared", "deploy", "--k=4").ends(2).has("egoist node reload");
     }
 
-    private void writePolicy(String machine, String body) throws IOException {
-        Files.writeString(file(machine).resolveSibling("Mine.java"), """
-                import static java.nio.file.StandardOpenOption.*;
-
-                import egoist.protocol.overlay.Wiring;
-                import egoist.protocol.policy.*;
-
-                public class Mine implements WiringPolicy {
-                    public Wiring choose(WiringProblem problem) { %s }
-                }
-                """.formatted(body));
-    }
-
     @Test
     void aReloadKeepsStreamsAndTheJournalAndRefusesAPolicyThatFails() throws Exception {
         Path journal = directory.resolve("journal");
@@ -444,7 +279,7 @@ class DeploymentTest {
                 edit("late", "policy", "k-closest");
                 at("late", "reload").ends(0).has("k is '1', was '6'");
                 await("late", "status", "1 out");
-                Await.until("the record", () -> at("server", "members").text.contains("k-closest"), () -> "");
+                Await.until("the record", () -> at("server", "members").text().contains("k-closest"), () -> "");
                 client.getOutputStream().write(7);
                 assertEquals(7, served.getInputStream().read());
             }
@@ -462,7 +297,7 @@ class DeploymentTest {
         edit("third", "policy", "Mine.java");
         writePolicy("third", "throw new IllegalStateException(\"a slip\");");
         Run refused = at("third", "reload").has("previous one stays", "a slip");
-        assertFalse(refused.code == 0);
+        assertFalse(refused.code() == 0);
         at("third", "status").has("balanced-best-response on delay");
         writePolicy("third", "return Wiring.of(problem.linkable()[0]);");
         at("third", "reload").ends(0);

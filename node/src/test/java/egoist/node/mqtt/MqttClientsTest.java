@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import egoist.node.NodeSettings;
 import egoist.node.rig.Await;
 import egoist.node.rig.Effort;
+import egoist.node.rig.LocalOverlay;
 import egoist.node.rig.Loopback;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.Subscription;
@@ -26,31 +28,39 @@ import org.eclipse.paho.client.mqttv3.MqttClient;
 import org.eclipse.paho.client.mqttv3.MqttConnectOptions;
 import org.eclipse.paho.client.mqttv3.MqttException;
 import org.eclipse.paho.client.mqttv3.persist.MemoryPersistence;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Other projects' clients exchange messages through two nodes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
 @Tag("slow")
+@ParameterizedClass
+@ValueSource(strings = {"full", "partial"})
 class MqttClientsTest {
+    @Parameter
+    private String view;
+
     private MqttRig first;
     private MqttRig second;
 
     /** The first node acknowledges only what the second has confirmed. */
-    @BeforeAll
+    @BeforeParameterizedClassInvocation(injectArguments = false)
     void start(@TempDir Path folder) throws Exception {
-        first = new MqttRig(MqttRig.startNode(folder, "n1", MessageSettings.DEFAULT));
+        first = start(MqttRig.nodeSettings(folder, "n1", MessageSettings.DEFAULT));
         first.server.follow(MqttRig.settings(1024, true));
 
         first.connect("early").send("31 'home/early' <a>").ping();
         RawClient watcher = first.connect("").subscribe("$SYS/#", 0).expect("31 '$SYS/egoist/connectivity' <cut-off>");
-        second = new MqttRig(MqttRig.startNode(folder, "n2", MessageSettings.DEFAULT, first.node.endpoint()));
+        second = start(MqttRig.nodeSettings(folder, "n2", MessageSettings.DEFAULT, first.node.endpoint()));
 
         watcher.expect("30 '$SYS/egoist/connectivity' <connected>").close();
         try (Subscription late = second.node.subscribe("home/early")) {
@@ -58,7 +68,12 @@ class MqttClientsTest {
         }
     }
 
-    @AfterAll
+    private MqttRig start(NodeSettings full) throws IOException {
+        return new MqttRig(
+                MqttRig.startNode(view.equals("full") ? full : full.withPeer(LocalOverlay.partial(full.peer()))));
+    }
+
+    @AfterParameterizedClassInvocation(injectArguments = false)
     void stop() throws IOException {
         first.node.close();
         second.node.close();

@@ -149,6 +149,11 @@ public final class LocalOverlay implements AutoCloseable {
                 .with("path-probe", "2s");
     }
 
+    /** Returns {@link #fast} with the view {@code full} or {@code partial}. */
+    public static PeerRecipe fast(int degree, String view) {
+        return view.equals("partial") ? partial(fast(degree)) : fast(degree);
+    }
+
     /** The number of decisions that the policy of each node has completed, by the node's name. */
     public final Map<String, Integer> decisions = new ConcurrentHashMap<>();
 

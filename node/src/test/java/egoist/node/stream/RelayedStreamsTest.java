@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.LinkRules;
 import egoist.node.Node;
+import egoist.node.rig.LocalOverlay;
 import egoist.node.rig.StreamOverlay;
 import egoist.node.rig.TestService;
 import egoist.node.stream.rule.StreamRules;
@@ -17,12 +18,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that streams between real nodes change their relay without their applications noticing. The direct route from
@@ -30,8 +35,13 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(600)
 @Tag("slow")
+@ParameterizedClass
+@ValueSource(strings = {"full", "partial"})
 class RelayedStreamsTest {
     private static final int SERVICE = 80;
+
+    @Parameter
+    private String view;
 
     @TempDir
     private Path directory;
@@ -43,7 +53,7 @@ class RelayedStreamsTest {
 
     @BeforeEach
     void start() throws Exception {
-        streams = new StreamOverlay(directory, 4);
+        streams = new StreamOverlay(new LocalOverlay(directory, LocalOverlay.fast(2, view)), 4);
         echo = new TestService(TestService.Work::echo);
         streams.expose(2, SERVICE, echo.port());
         port = streams.forward("n2:" + SERVICE);
@@ -91,8 +101,14 @@ class RelayedStreamsTest {
         relay(3);
         Socket socket = connect();
         relay(4);
-        assertMovesTo(four, socket, () -> streams.node(1).follow(LinkRules.of("n3", "")));
-        streams.node(1).follow(LinkRules.NONE);
+        if (view.equals("full")) {
+            assertMovesTo(four, socket, () -> streams.node(1).follow(LinkRules.of("n3", "")));
+            streams.node(1).follow(LinkRules.NONE);
+        } else {
+            // A node with a partial view refuses rules for links.
+            assertMovesTo(four, socket, () -> streams.follow(3, StreamOverlay.rules("", "", "n2")));
+            relay(3);
+        }
         assertMovesTo(three, socket, () -> streams.follow(4, StreamOverlay.rules("", "", "n2")));
         relay(4);
         assertMovesTo(four, socket, () -> streams.overlay.crash(three));
@@ -116,7 +132,10 @@ class RelayedStreamsTest {
     void streamsBeyondTheLimitOfARelayTakeAnotherRoute() throws Exception {
         streams.follow(3, StreamRules.of("", "", "", "all", new StreamRules.Limits(100, 2, 100_000)));
         connect();
-        relay(4);
+        // A stream fails at once if all known relays are full. The service shows when the other's record has arrived.
+        streams.follow(4, StreamOverlay.rules(SERVICE + " to all", "", "all"));
+        streams.awaitCarried(4);
+        TimeUnit.NANOSECONDS.sleep(NodeOverlay.RELAYS_NANOS);
         for (int i = 0; i < 5; i++) {
             connect();
         }

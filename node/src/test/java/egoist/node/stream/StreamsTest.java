@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.node.Node;
+import egoist.node.rig.LocalOverlay;
 import egoist.node.rig.StreamOverlay;
 import egoist.node.rig.TestService;
 import egoist.node.stream.rule.StreamRules;
@@ -24,31 +25,37 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that applications can reach the services that members expose, and no other ports. */
 @Timeout(600)
 @Tag("slow")
+@ParameterizedClass
+@ValueSource(strings = {"full", "partial"})
 class StreamsTest {
     private static final int SERVICE = 80;
     private static final int LENGTH = 3_000_000;
 
-    @TempDir
-    private static Path directory;
-
     private static StreamOverlay overlay;
 
-    @BeforeAll
-    static void start() throws Exception {
-        overlay = new StreamOverlay(directory, 3);
+    @SuppressWarnings("UnusedVariable") // JUnit passes only a declared parameter on to start
+    @Parameter
+    private String view;
+
+    @BeforeParameterizedClassInvocation
+    static void start(String view, @TempDir Path directory) throws Exception {
+        overlay = new StreamOverlay(new LocalOverlay(directory, LocalOverlay.fast(2, view)), 3);
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation(injectArguments = false)
     static void stop() {
         overlay.close();
     }

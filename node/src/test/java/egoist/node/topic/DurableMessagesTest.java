@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The store between real nodes in this process, through the Java API. */
 @Timeout(600)
@@ -52,9 +54,10 @@ class DurableMessagesTest {
                 .text();
     }
 
-    @Test
-    void aSessionOutlastsCrashesOfBothNodesAndLocalMessagesStayLocal() throws Exception {
-        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
+    @ParameterizedTest
+    @ValueSource(strings = {"full", "partial"})
+    void aSessionOutlastsCrashesOfBothNodesAndLocalMessagesStayLocal(String view) throws Exception {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2, view))) {
             Node source = start(overlay, 0, "camera from n0");
             Node hub = start(overlay, 1, "meter from n0");
             try (Subscription meter = session(hub)) {
@@ -78,7 +81,8 @@ class DurableMessagesTest {
             source.publish("camera", new byte[500_000]);
             publish(source, "5");
             assertEquals("5", next(meter));
-            assertTrue(hub.topics().traffic().bytesIn() < 100_000);
+            // Only trees, which need a full view, spare a member the topics that it does not want.
+            assertTrue(view.equals("partial") || hub.topics().traffic().bytesIn() < 100_000);
             assertTrue(source.topics().confirmation(position).get());
             assertTrue(hub.topics().traffic().bytesIn() > 500_000);
         }
@@ -124,9 +128,10 @@ class DurableMessagesTest {
         }
     }
 
-    @Test
-    void aBacklogReachesOnlyTheMemberThatLacksIt() throws Exception {
-        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
+    @ParameterizedTest
+    @ValueSource(strings = {"full", "partial"})
+    void aBacklogReachesOnlyTheMemberThatLacksIt(String view) throws Exception {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2, view))) {
             Node bystander = start(overlay, 0, "meter from all");
             Node source = start(overlay, 1, "");
             Node hub = start(overlay, 2, "meter from all");
