@@ -55,16 +55,17 @@ window.CostChart = (() => {
     return text(now.meanCost) + (now.missingPaths > 0 ? `; missing paths: ${now.missingPaths}` : "") + verdict(now, mark, text) + progress(now, mark);
   }
 
-  function drawMarks(svg, marks, x, width, bottom) {
+  /** Draws marks of one kind, with their labels at the height y. */
+  function drawMarks(svg, marks, x, y, width, bottom) {
     let taken = Infinity; // labels that would overlap give way to the later one; all remain as tooltips
     for (const mark of [...marks].reverse()) {
       const group = shape("g", { class: "mark " + mark.kind }, svg), at = x(mark.at);
       shape("title", {}, group, `${clock(mark.at)} ${describe(mark)}`);
       shape("line", { x1: at, x2: at, y1: MARGIN.top - 4, y2: bottom }, group);
       shape("rect", { x: at - 5, width: 10, y: 0, height: bottom }, group);
-      const together = marks.filter(other => other.kind === "crash" && Math.abs(x(other.at) - at) < 20).map(other => other.text);
-      const text = mark.kind === "deployment" ? mark.text : together.length > 3 ? together.length + " members" : together.join(", ");
-      const label = shape("text", { y: MARGIN.top - 8 }, group, text);
+      const together = marks.filter(other => Math.abs(x(other.at) - at) < 20).map(other => other.text);
+      const text = mark.kind === "deployment" ? mark.text : (together.length > 3 ? together.length + " members" : together.join(", ")) + " failed";
+      const label = shape("text", { y }, group, text);
       const half = label.getComputedTextLength() / 2 + 4, middle = Math.max(half, Math.min(width - half, at));
       label.setAttribute("x", middle);
       if (middle + half > taken) label.remove();
@@ -91,7 +92,9 @@ window.CostChart = (() => {
     for (const [at, side] of [[start, "start"], [(start + end) / 2, ""], [end, "end"]]) {
       shape("text", { x: x(at), y: bottom + 16, class: "axis " + side }, svg, clock(at));
     }
-    drawMarks(svg, marks, x, width, bottom);
+    // Each kind has its own row of labels. A crash comes last, so that its dashes show even on a deployment's line.
+    drawMarks(svg, marks.filter(mark => mark.kind === "deployment"), x, MARGIN.top - 8, width, bottom);
+    drawMarks(svg, marks.filter(mark => mark.kind === "crash"), x, bottom - 6, width, bottom);
     const joins = index => index > 0 && samples[index].at - samples[index - 1].at < MAX_GAP_MS;
     const steps = samples.map((sample, index) => `${joins(index) ? "L" : "M"}${x(sample.at).toFixed(1)},${y(sample.meanCost).toFixed(1)}h0`);
     shape("path", { d: steps.join(""), class: "series" }, svg);

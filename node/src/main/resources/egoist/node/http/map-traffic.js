@@ -3,6 +3,7 @@
 /* global Contact, Dom */
 window.Traffic = (() => {
   const MAX_ROWS = 100;
+  let absent = new Map();
 
   /** Formats the cost of a link or path as the commands do. A delay is one way. */
   function cost(value, unit) {
@@ -31,7 +32,7 @@ window.Traffic = (() => {
     return seconds < 172800 ? Math.floor(seconds / 3600) + " h" : Math.floor(seconds / 86400) + " d";
   }
 
-  const label = node => node.name || node.id.slice(0, 8);
+  const label = node => (node.name || node.id.slice(0, 8)) + (absent.has(node.id) ? ` (${absent.get(node.id)})` : "");
 
   function route(one) {
     const via = (one.relays ? "via " + one.relays.map(label).join(", ") : "direct") + (one.inStream ? " over TCP" : "");
@@ -99,7 +100,9 @@ window.Traffic = (() => {
     return [forward.listen, targets.join(" or "), (way && targets.length > 1 ? label(way.to) + ": " : "") + how];
   }
 
-  function show(carried) {
+  /** @param states the state of each member that is not alive, by its id; the routes through such a member outlast it */
+  function show(carried, states) {
+    absent = states;
     const open = [...carried.streams, ...carried.flows.map(flow => ({ ...flow, protocol: "udp" }))];
     fill("services", carried.services.map(one => [
       ports(one, one.service),

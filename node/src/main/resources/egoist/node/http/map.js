@@ -462,7 +462,7 @@
 
   function figures(status) {
     fill("figures", ...[
-      ["members", status.members], ["unreachable", status.cost.unreachable ?? "?"],
+      ["running members", status.members], ["without a path", status.cost.unreachable ?? "?"],
       ["mean path from this node", labelledCost(status.cost.meanPath)],
       // With a partial view, the node has measured only some members, mostly near ones.
       status.view === "partial" ? ["view", "partial"] : ["mean direct connection", labelledCost(status.cost.meanDirect)],
@@ -505,7 +505,7 @@
     lostMembers();
     detail();
     tables(nodes, links);
-    Traffic.show(streams);
+    Traffic.show(streams, new Map(graph.nodes.filter(node => !node.alive).map(node => [node.id, stateOf(node)])));
     Traffic.showMessages(messages);
     if (started !== status.started) { // after a restart, the numbers of events start again
       lastEvent = 0;

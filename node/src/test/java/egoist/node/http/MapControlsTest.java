@@ -324,6 +324,19 @@ class MapControlsTest {
     }
 
     @Test
+    void aCrashShowsBesideADeploymentAndInTheRoutes() throws Exception {
+        node.measureRoutes(2, 4);
+        open("", 1280);
+        browser.await("document.querySelector('#chart .series') !== null");
+        node.deploy(7, PeerRecipe.bestResponse(4), 16_000);
+        node.state(4, Member.State.FAILED);
+        browser.await("[...document.querySelectorAll('#chart .mark text')].map(text => text.textContent).join()"
+                + " === 'best-response with k = 4,n4 failed'");
+        browser.await("document.getElementById('routes').textContent.includes('via n4 (failed), ')");
+        browser.snapshot(Path.of("target", "map", "crash.png"));
+    }
+
+    @Test
     void tenTabsAllStayCurrent() throws Exception {
         open("", 1280);
         browser.value("window.tabs = [window]");

@@ -47,7 +47,7 @@ class MapOfRealNodesTest {
                 browser.open("http://127.0.0.1:" + server.port() + "/#from=n2&to=n3", 1280, 800, "light");
                 browser.await("/^n2 →.* n3 .*: path \\d/.test(" + text("pathText") + ")");
                 browser.await("/^[\\d.]+ ms$/.test(" + text("chartNow") + ")");
-                browser.await("/^members4unreachable0[^?]*$/.test(" + text("figures") + ")");
+                browser.await("/^running members4without a path0[^?]*$/.test(" + text("figures") + ")");
 
                 nodes.get(3).leave(Await.DEADLINE, false);
                 browser.await(text("events") + ".includes('n3 left the overlay')");
