@@ -38,7 +38,7 @@ public final class RecoveryText {
     /** Returns the cell of an entry in a column, with its interval if the column is one of a fault. A lower bound has none. */
     public static String cell(ComparisonResult.Entry entry, String heading, String cell) {
         return COLUMNS.stream()
-                .filter(column -> column.heading.equals(heading) && half(entry, column) > 0)
+                .filter(column -> column.heading.equals(heading) && half(entry, column) >= 0)
                 .map(column -> cell + " +-" + column.text(half(entry, column)))
                 .findFirst()
                 .orElse(cell);

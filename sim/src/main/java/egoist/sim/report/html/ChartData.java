@@ -84,6 +84,9 @@ final class ChartData {
         map.put("y", numbers(series.y()));
         map.put("half", numbers(series.half()));
         addRemarks(map, series.remarks());
+        if (map.containsKey("remarks")) {
+            map.put("footnotes", Remark.footnotes(Map.of(series.name(), series.remarks())));
+        }
         return map;
     }
 

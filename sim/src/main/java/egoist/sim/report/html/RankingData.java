@@ -1,5 +1,7 @@
 package egoist.sim.report.html;
 
+import egoist.sim.report.figure.Remark;
+import egoist.sim.report.compare.RankedValues;
 import egoist.sim.report.OutputTable;
 import egoist.sim.report.Treatment;
 import egoist.sim.report.compare.BestSettings;
@@ -71,7 +73,7 @@ final class RankingData {
             each.put("key", recovery.key(setting.entries()));
             each.put(
                     "chart",
-                    TradeOff.of(result, setting).map(RankingData::chart).orElse(Map.of()));
+                    TradeOff.of(result, setting).map(chart -> chart(chart, result)).orElse(Map.of()));
             each.put("reach", ReachCurves.of(setting).map(ChartData::figure).orElse(Map.of()));
             each.put("ruler", ReportData.valueAxis(axisOfBars(byMetric.getOrDefault(setting.metric(), List.of()))));
             each.put(
@@ -85,7 +87,7 @@ final class RankingData {
         return data;
     }
 
-    private static Map<String, Object> chart(TradeOff tradeOff) {
+    private static Map<String, Object> chart(TradeOff tradeOff, ComparisonResult result) {
         Figure.Words words = tradeOff.words();
         Map<String, Object> chart = new LinkedHashMap<>();
         chart.put("title", words.title());
@@ -96,7 +98,7 @@ final class RankingData {
         chart.put("to", tradeOff.to());
         chart.put("ruler", ReportData.valueAxis(tradeOff.valueAxis()));
         chart.put("footnotes", tradeOff.footnotes());
-        chart.put("points", tradeOff.points().stream().map(RankingData::point).toList());
+        chart.put("points", tradeOff.points().stream().map(point -> point(point, result)).toList());
         chart.put(
                 "lines",
                 tradeOff.lines().stream()
@@ -105,10 +107,12 @@ final class RankingData {
         return chart;
     }
 
-    private static Map<String, Object> point(TradeOff.Point point) {
+    private static Map<String, Object> point(TradeOff.Point point, ComparisonResult result) {
         return new TreeMap<>(Map.of(
                 "name",
                 point.name(),
+                "footnotes",
+ Remark.footnotes(Map.of(point.name(), List.of(RankedValues.remark(result, point.entry())))),
                 "competes",
                 point.competes(),
                 "at",

@@ -48,8 +48,8 @@ function describe(result, chosen, { hidden = [], intervals = '', footnotes = [],
   return {
     title: result + inBrackets(parts.join(', ')),
     run: data.meta.name + ', ' + ('mode' in setting ? 'mode ' + setting.mode : data.meta.mode),
-    basis: ofFirstSeed ? 'The first seed only.' : seeds === '1' ? '1 seed, so there are no intervals.'
-      : `${seeds} seeds; ${intervals ? intervals + ' are 95\u00a0% confidence intervals' : 'no intervals are shown'}.`,
+    basis: ofFirstSeed ? 'From the first seed only.' : seeds === '1' ? 'From 1 seed, so there are no intervals.'
+      : `From ${seeds} seeds; ${intervals ? intervals + ' are 95\u00a0% confidence intervals' : 'no intervals are shown'}.`,
     footnotes: [...footnotes, ...estimateNotes(points)].map(asSentence).join(' '),
     columns: { ...setting, seeds, ...(percents.length ? { estimated_percent: Math.max(...percents) } : {}) }
   };

@@ -9,7 +9,7 @@ function sideBySideFigure({ id, title, caption, columns, ratios, rows }) {
   const greatest = Math.max(...rows.flatMap(row => row.cells.slice(0, columns.length).map(({ mean }) => Math.abs(mean))));
   const cell = ({ mean, half, remark }, i) => {
     const isRatio = i >= columns.length, decimals = isRatio ? 3 : clamp(3 - Math.floor(Math.log10(greatest)), 0, 4);
-    return make('td', { class: isRatio ? 'ratio' : '' }, even(mean, decimals) + (half ? ' ± ' + even(half, decimals, mean) : '') + inBrackets(remark));
+    return make('td', { class: isRatio ? 'ratio' : '' }, even(mean, decimals) + (half ? ' ±\u00a0' + even(half, decimals, mean) : '') + inBrackets(remark));
   };
   const table = make('table', {},
     make('thead', {}, make('tr', {}, ...varied.map(name => make('th', { scope: 'col', class: 'text' }, name)),

@@ -58,12 +58,12 @@ class Slot {
   }
 
   description() {
-    const figure = this.visible(), isHeat = figure.kind === 'heat';
+    const figure = this.visible(), isHeat = figure.kind === 'heat', isWhole = !isHeat && this.names().every(name => this.isShown(name));
     const marks = { lines: figure.errorBars ? 'error bars' : 'bands', points: 'the lines through the points', heat: 'values after ±' }[figure.kind];
     const description = describe(figure.title, { ...settingOf(figure), ...(isHeat ? { policy: this.shown } : {}) }, {
       hidden: isHeat ? [] : this.names().filter(name => !this.isShown(name)),
       intervals: figure.series.some(series => series.half.some(half => half !== null)) ? marks : '',
-      footnotes: (isHeat ? figure.series[0] : figure).footnotes, ofFirstSeed: figure.ofFirstSeed
+      footnotes: isWhole ? figure.footnotes : figure.series.flatMap(series => series.footnotes ?? []), ofFirstSeed: figure.ofFirstSeed
     });
     return { ...description, caption: figure.caption + (figure.kind === 'lines' ? axisRemarks(figure, this.fitted().ruler) : '') };
   }

@@ -135,7 +135,18 @@ class ChartDescriptionsTest {
         String words = image.replaceAll("(<[^>]*>)+", " ");
         assertTrue(words.contains(title), words);
         assertTrue(
-                words.matches("(?s).*mode game. 2 seeds; (bands|error bars) are 95 % confidence intervals.*"), words);
+                words.matches("(?s).*mode game. From 2 seeds; (bands|error bars) are 95 % confidence intervals.*"), words);
+    }
+
+    @Test
+    void theFootnoteOfASavedImageNamesNoHiddenCurve() throws IOException {
+        ReportPage.results(folder.resolve("split"), """
+                {peers: 12, k: [1, 2], seeds: 2, game: {epochs: 1},
+                 policies: [{policy: k-closest, ring: false, as: near}, {policy: k-random, ring: false, as: any}]}
+                """);
+        open("split", "hide.cost-k=near");
+        String words = Files.readString(page.save("#figure-cost-k", "svg", folder)).replaceAll("(<[^>]*>)+", " ");
+        assertTrue(words.contains("% with any") && !words.contains("with near"), words);
     }
 
     @Test

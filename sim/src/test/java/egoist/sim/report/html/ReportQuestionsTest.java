@@ -38,8 +38,10 @@ class ReportQuestionsTest {
     @AfterEach
     void theConsoleIsEmptyAndOnlyWideTablesAskForScrolling() {
         page.assertNoComplaints();
+        page.open(page.browser.getCurrentUrl(), 450);
         assertEquals(List.of(), page.value("""
-                [...document.querySelectorAll('.far')].filter(box => box.firstChild.offsetWidth <= box.clientWidth).map(box => box.ariaLabel)"""));
+                [...document.querySelectorAll('.scroll')].filter(box => Boolean(box.dataset.hint?.includes('sideways'))
+                  !== box.querySelector('table')?.offsetWidth > box.clientWidth + 12).map(box => box.ariaLabel)"""));
     }
 
     @AfterAll
