@@ -85,10 +85,12 @@ public record TradeOff(
             return Optional.empty();
         }
         List<List<Point>> series = ofPaths ? series(points) : List.of();
-        String caption = "The x axis is logarithmic. "
-                + (series.isEmpty()
-                        ? "A line joins the points that no other beats in both."
-                        : "A line joins the variants of a policy.");
+        String caption = "The x axis is logarithmic."
+                + (!series.isEmpty()
+                        ? " A line joins the variants of a policy."
+                        : points.stream().filter(Point::efficient).count() > 1
+                                ? " A line joins the points that no other beats in both."
+                                : "");
         String outcome = axisLabel(result, setting);
         Figure.Words words = ofPaths
                 ? new Figure.Words(

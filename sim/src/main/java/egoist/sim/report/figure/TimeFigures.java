@@ -75,7 +75,7 @@ final class TimeFigures {
                 new Quantity(
                         COST_ID,
                         Figures.quantity(metric) + kind.words() + " over time",
-                        "Mean over peers and seeds of the links in force " + when + ".",
+                        "Mean over peers and seeds, with the links that exist " + when + ".",
                         kind.axisLabel(metric),
                         cost),
                 new Quantity(

@@ -1,12 +1,11 @@
 package egoist.sim.report.html;
 
-import egoist.sim.report.figure.Remark;
-import egoist.sim.report.compare.RankedValues;
 import egoist.sim.report.OutputTable;
 import egoist.sim.report.Treatment;
 import egoist.sim.report.compare.BestSettings;
 import egoist.sim.report.compare.ComparisonResult;
 import egoist.sim.report.compare.FaultLines;
+import egoist.sim.report.compare.RankedValues;
 import egoist.sim.report.compare.RankingTable;
 import egoist.sim.report.compare.RankingText;
 import egoist.sim.report.compare.ReachCurves;
@@ -15,6 +14,7 @@ import egoist.sim.report.compare.TradeOff;
 import egoist.sim.report.compare.Verdict;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
+import egoist.sim.report.figure.Remark;
 import egoist.sim.report.figure.ValueAxis;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.ComparisonSettings;
@@ -73,7 +73,9 @@ final class RankingData {
             each.put("key", recovery.key(setting.entries()));
             each.put(
                     "chart",
-                    TradeOff.of(result, setting).map(chart -> chart(chart, result)).orElse(Map.of()));
+                    TradeOff.of(result, setting)
+                            .map(chart -> chart(chart, result))
+                            .orElse(Map.of()));
             each.put("reach", ReachCurves.of(setting).map(ChartData::figure).orElse(Map.of()));
             each.put("ruler", ReportData.valueAxis(axisOfBars(byMetric.getOrDefault(setting.metric(), List.of()))));
             each.put(
@@ -98,7 +100,9 @@ final class RankingData {
         chart.put("to", tradeOff.to());
         chart.put("ruler", ReportData.valueAxis(tradeOff.valueAxis()));
         chart.put("footnotes", tradeOff.footnotes());
-        chart.put("points", tradeOff.points().stream().map(point -> point(point, result)).toList());
+        chart.put(
+                "points",
+                tradeOff.points().stream().map(point -> point(point, result)).toList());
         chart.put(
                 "lines",
                 tradeOff.lines().stream()
@@ -112,7 +116,7 @@ final class RankingData {
                 "name",
                 point.name(),
                 "footnotes",
- Remark.footnotes(Map.of(point.name(), List.of(RankedValues.remark(result, point.entry())))),
+                Remark.footnotes(Map.of(point.name(), List.of(RankedValues.remark(result, point.entry())))),
                 "competes",
                 point.competes(),
                 "at",

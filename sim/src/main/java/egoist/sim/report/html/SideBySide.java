@@ -194,8 +194,7 @@ final class SideBySide {
         return Optional.of(new Table(
                         "groups",
                         title(titles, "group"),
-                        capitalised(new RankingText(result).direction()) + ". " + PAIRED
-                                + " The policy is that of the peers whose group has none.",
+                        capitalised(new RankingText(result).direction()) + ". " + PAIRED,
                         names,
                         compared.stream().map(name -> name + " / " + reference).toList(),
                         List.copyOf(rows)))

@@ -1,22 +1,26 @@
 /* The page's first section, which answers the study: its conclusion, the ranking of each setting, and the leaders of a sweep. */
-/* global byId, csvButton, data, describe, folded, leadersTable, make, markWideTables, rankingTable, scrollBox, Slot, tableElement, toolRow, typeset */
+/* global byId, csvButton, data, describe, folded, hasRivals, leadersTable, make, markWideTables, rankingTable, scrollBox, Slot, tableElement, toolRow, typeset */
 /* exported showAnswer */
 
 /** The tables of so many settings are open at first. */
 const MAX_OPEN_SETTINGS = 4;
+const MAX_HEAD_LETTERS = 300;
 
-/** Returns the button that saves the rows of some settings, with the columns of 'egoist sim compare --format csv'. */
-function answerTools(setting, settings) {
-  const rows = settings.flatMap(each => each.rows).map(row => row.values), columns = Object.keys(rows[0]);
-  return toolRow(csvButton(() => describe('ranking', setting), () => [columns, ...rows.map(row => columns.map(column => row[column]))]));
+/** Returns the button that saves some rows of the ranking, with the columns of 'egoist sim compare --format csv'. */
+function answerTools(title, setting, rows) {
+  const columns = Object.keys(data.answer.settings[0].rows[0].values);
+  return toolRow(csvButton(() => describe(title, setting), () => [columns, ...rows.map(row => columns.map(column => row.values[column]))]));
 }
+
+/** Returns the row of a setting's leader, and those that are tied with it. */
+const leadingRows = ({ leaders, rows }) => rows.filter(row => leaders && row.style !== 'unranked' && row.values.mean === rows[0].values.mean);
 
 /** Appends the sentence, the table and the charts of a setting. */
 function appendSetting(parent, setting, notes) {
   const { settings } = data.answer, { label, at, reach, chart, key } = setting;
   const figure = parent.appendChild(make('figure', { id: 'setting-' + settings.indexOf(setting), tabindex: '-1' },
     make('figcaption', {}, ...(label ? [make('b', {}, label + (setting.sentence ? ': ' : ''))] : []), typeset(setting.sentence)),
-    ...(setting.isIdle ? [] : [rankingTable(setting), make('p', { class: 'footnote' }, typeset(key)), answerTools(at, [setting])]), ...notes));
+    ...(setting.isIdle ? [] : [rankingTable(setting), make('p', { class: 'footnote' }, typeset(key)), answerTools('ranking', at, setting.rows)]), ...notes));
   const charts = setting.isIdle ? {} : { reach: { ...reach, at }, 'trade-off': { ...chart, at, kind: 'points', series: chart.points, categories: [] } };
   for (const [id, each] of Object.entries(charts).filter(([, { title }]) => title)) {
     const slot = new Slot(id + '-' + settings.indexOf(setting));
@@ -66,7 +70,7 @@ function changeLists() {
     make('figure', {}, scrollBox(title, tableElement([headings, ...rows])), toolRow(csvButton(() => describe(title, at, { ofFirstSeed: true }), () => [headings, ...rows])))));
 }
 
-/** @param picture the element with the heat map or the curve of the ranked result, if the study varies something */
+/** @param picture the element with the heat map or the curve of the ranked result, or with the course of a fault */
 function showAnswer(picture) {
   if (!data.answer) return;
   const { heading, caption, faults, overview, settings, legend } = data.answer, section = byId('answer');
@@ -78,9 +82,9 @@ function showAnswer(picture) {
     ...(overview ? [make('p', { class: 'lead' }, typeset(overview))] : []), make('p', { class: 'quiet' }, caption), ...faultList(faults));
   if (settings.length > 1) {
     const { element, show } = settingsSection(settings), bestFirst = [...settings].sort((a, b) => b.best - a.best);
-    const title = 'The leader of each setting';
+    const title = `The ${hasRivals() ? 'leader' : 'result'} of each setting`;
     const leaders = make('figure', {}, make('h3', {}, title), ...leadersTable(bestFirst, show),
-      make('p', { class: 'footnote' }, typeset(data.answer.key)), answerTools({}, settings));
+      make('p', { class: 'footnote' }, typeset(data.answer.key)), answerTools('leaders', {}, bestFirst.flatMap(leadingRows)));
     section.append(make('div', { class: 'plots' }, leaders, ...(picture ? [picture] : [])), ...notes, element, key);
   } else {
     appendSetting(section, settings[0], notes);
@@ -89,6 +93,6 @@ function showAnswer(picture) {
     // The charts of a single setting add little to its table, unless one shows the course of a fault.
     if (!data.figures.some(figure => figure.id === 'outage-time')) document.querySelector('main').prepend(byId('topology'));
   }
-  // A long description would push the ranking off the first screen of a phone.
-  section.append(byId('description'));
+  // The description would push the ranking off the first screen if it is long, or on a phone.
+  if (matchMedia('(max-width: 640px)').matches || byId('description').textContent.length > MAX_HEAD_LETTERS) section.append(byId('description'));
 }

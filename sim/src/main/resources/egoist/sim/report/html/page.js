@@ -13,15 +13,16 @@ const slots = [...new Set(data.figures.map(figure => figure.id))].map(id => new 
 const sweepMap = new SweepMap();
 const slotsOf = ids => ids.flatMap(id => slots.filter(slot => slot.id === id));
 const rankedSlots = slotsOf(data.ranked.charts), maps = sweepMap.usable ? [sweepMap.slot] : [];
-/** The picture that stands beside the ranking of a sweep. */
+/** The picture that stands beside the ranking: that of a sweep, or else the course of a fault. */
 const picture = data.maps.some(map => map.value === data.ranked.id) ? sweepMap.slot
-  : rankedSlots.find(slot => data.dimensions.some(name => slot.id === data.ranked.id + '-' + name));
+  : rankedSlots.find(slot => data.dimensions.some(name => slot.id === data.ranked.id + '-' + name))
+    ?? (data.answer?.settings.length === 1 ? slotsOf(['outage-time'])[0] : undefined);
 /** The course of a fault and the times to recover stand beside the first chart. */
 const faultSlots = [...slotsOf(['outage-time']), ...slots.filter(slot => slot.id.startsWith('recovery-s-')).slice(0, 1)];
 const leading = rankedSlots.filter(slot => slot !== picture);
 const plots = [...new Set([...leading.slice(0, 1), ...faultSlots, ...leading, ...maps, ...slots])].filter(slot => slot !== picture);
 /** The number of figures that precede the tables. They fill rows of two. */
-const FIRST_PLOTS = 2 * Math.ceil(Math.max(1, new Set([...leading, ...faultSlots]).size) / 2);
+const FIRST_PLOTS = 2 * Math.ceil(Math.max(1, new Set([...leading, ...faultSlots].filter(slot => slot !== picture)).size) / 2);
 const topology = new Topology();
 const darkScheme = matchMedia('(prefers-color-scheme: dark)');
 

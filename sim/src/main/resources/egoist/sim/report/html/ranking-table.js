@@ -1,6 +1,6 @@
 /* The tables of a ranking: that of one setting, which is also a bar chart, and that of each setting's leader. */
 /* global clamp, data, make, policyOf, scrollBox, text */
-/* exported fitRankings, leadersTable, rankingTable, typeset */
+/* exported fitRankings, hasRivals, leadersTable, rankingTable, typeset */
 
 const MIN_BAR_PIXELS = 80, MAX_BAR_PIXELS = 400;
 /** So many leaders are shown at first. On a phone, the chart stands below them. */
@@ -14,6 +14,8 @@ function columnOrder() {
   const main = [...all.filter(i => /^(mean|verdict)\b/.test(headings[i])), ...essential.map(heading => headings.indexOf(heading))];
   return { main, rest: all.filter(i => !main.includes(i)) };
 }
+
+const hasRivals = () => data.answer.settings.some(setting => setting.rows.length > 1);
 
 const headCell = (heading, colspan = false) => make('th', { scope: 'col', colspan }, heading);
 
@@ -57,7 +59,7 @@ function leadersTable(settings, open) {
       make('tr', {}, make('th', { scope: 'row' }, name), make('td', { class: 'text' }, setting.leaders || 'none'),
         ...main.map(i => setting.leaders ? valueCell(leader, i) : make('td', {}))));
   };
-  const heads = [headCell('setting'), make('th', { scope: 'col', class: 'text' }, 'leader'), ...main.map(i => headCell(headings[i]))];
+  const heads = [headCell('setting'), make('th', { scope: 'col', class: 'text' }, hasRivals() ? 'leader' : headings[0]), ...main.map(i => headCell(headings[i]))];
   const table = make('table', { class: 'ranking', id: 'leaders' }, make('thead', {}, make('tr', {}, ...heads)), ...settings.map(lines));
   const toggle = event => event.target.setAttribute('aria-expanded', table.classList.toggle('whole'));
   const more = make('button', { type: 'button', 'aria-expanded': 'false', onclick: toggle }, `All ${settings.length} settings`);

@@ -16,9 +16,9 @@ function sideBySideFigure({ id, title, caption, columns, ratios, rows }) {
       ...headings.map(heading => make('th', { scope: 'col' }, heading)))),
     make('tbody', {}, ...rows.map(row => make('tr', {},
       ...varied.map(name => make('th', { scope: 'row', class: 'text' }, shownValue(name, row.at[name]))), ...row.cells.map(cell)))));
-  const numbers = () => [[...varied, ...headings.flatMap(withIntervalHeading), 'remarks'], ...rows.map(({ at, cells }) => [
+  const numbers = () => [[...varied, ...headings.flatMap(withIntervalHeading), 'remarks', 'result'], ...rows.map(({ at, cells }) => [
     ...varied.map(name => at[name]), ...cells.flatMap(({ mean, half }) => [mean, half]),
-    cells.flatMap(({ remark }, i) => remark ? headings[i] + ': ' + remark : []).join('; ')])];
+    cells.flatMap(({ remark }, i) => remark ? headings[i] + ': ' + remark : []).join('; '), title])];
   return make('figure', { id: 'compared-' + id },
     make('figcaption', {}, make('h2', {}, description.title), make('p', {}, caption + ' ' + description.basis)),
     scrollBox(description.title, table), make('p', { class: 'footnote' }, description.footnotes), toolRow(csvButton(() => description, numbers)));

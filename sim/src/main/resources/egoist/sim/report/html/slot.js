@@ -60,10 +60,13 @@ class Slot {
   description() {
     const figure = this.visible(), isHeat = figure.kind === 'heat', isWhole = !isHeat && this.names().every(name => this.isShown(name));
     const marks = { lines: figure.errorBars ? 'error bars' : 'bands', points: 'the lines through the points', heat: 'values after ±' }[figure.kind];
+    const footnotes = (isWhole ? figure.footnotes : figure.series.flatMap(series => series.footnotes ?? [])) ?? [];
+    const missesOutages = figure.faults?.length > 0 && figure.warmup !== null;
     const description = describe(figure.title, { ...settingOf(figure), ...(isHeat ? { policy: this.shown } : {}) }, {
       hidden: isHeat ? [] : this.names().filter(name => !this.isShown(name)),
       intervals: figure.series.some(series => series.half.some(half => half !== null)) ? marks : '',
-      footnotes: isWhole ? figure.footnotes : figure.series.flatMap(series => series.footnotes ?? []), ofFirstSeed: figure.ofFirstSeed
+      footnotes: missesOutages ? [...footnotes, 'the samples include the warm-up, and miss any outage between two of them'] : footnotes,
+      ofFirstSeed: figure.ofFirstSeed
     });
     return { ...description, caption: figure.caption + (figure.kind === 'lines' ? axisRemarks(figure, this.fitted().ruler) : '') };
   }
@@ -135,6 +138,9 @@ function axisRemarks({ series, distribution }, [from, to]) {
   return (from > 0 ? ' The y axis does not start at 0.' : '') + (isCut ? ` Values above ${text(to)} are cut off.` : '');
 }
 
+/** Returns whether each series is a single point above its own name. */
+const isByName = ({ series, categories }) => series.every(({ name, x }) => x.length === 1 && categories[x[0]] === name);
+
 /** The numbers of a figure as rows of cells for people, header first. */
 function tableOf(figure) {
   if (figure.kind === 'heat') {
@@ -147,9 +153,12 @@ function tableOf(figure) {
   if (figure.kind === 'points') {
     return [['name', figure.xLabel, figure.yLabel]].concat(figure.series.map(({ name, at, half }) => [name, ...at.map((mean, i) => withHalf(mean, half[i]))]));
   }
+  if (isByName(figure)) {
+    return [[figure.xLabel, figure.yLabel], ...figure.series.map(({ name, y, half, remarks }) => [name, withHalf(y[0], half[0]) + inBrackets(remarks?.[0])])];
+  }
   const byLevel = figure.distribution;
   const keys = [...new Set(figure.series.flatMap(series => byLevel ? series.y : series.x))].sort((a, b) => a - b);
-  const head = [byLevel ? figure.yLabel : figure.xLabel, ...figure.series.map(series => series.name)];
+  const head = [byLevel ? `${figure.xLabel}, by ${figure.yLabel}` : `${figure.yLabel}, by ${figure.xLabel}`, ...figure.series.map(series => series.name)];
   return [head].concat(keys.map(key => [figure.categories[key] || text(key), ...figure.series.map(series => {
     const i = (byLevel ? series.y : series.x).indexOf(key);
     return i < 0 ? '–' : byLevel ? text(series.x[i]) : withHalf(series.y[i], series.half[i]) + inBrackets(series.remarks?.[i]);
@@ -170,6 +179,9 @@ function numbersOf(figure) {
   if (figure.kind === 'points') {
     return [['name', ...[figure.xLabel, figure.yLabel].flatMap(withIntervalHeading)],
       ...figure.series.map(({ name, at, half }) => [name, at[0], half[0], at[1], half[1]])];
+  }
+  if (isByName(figure)) {
+    return [[figure.xLabel, ...withIntervalHeading(figure.yLabel), ...remark('remark')], ...rows(({ y, half }, i) => [y[i], half[i]])];
   }
   return [['name', figure.xLabel, ...withIntervalHeading(figure.yLabel), ...remark('remark')],
     ...rows(({ x, y, half }, i) => [figure.categories[x[i]] ?? x[i], y[i], half[i]])];

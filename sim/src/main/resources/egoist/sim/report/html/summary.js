@@ -76,7 +76,7 @@ function showGroups(setting) {
     ['links-out', 'links opened'], ['links-in', 'links accepted'], ['propagation-p90-ms', 'sent (ms)'], ['reception-p90-ms', 'received (ms)']];
   const cell = ([mean, half, count], seeds) => withHalf(mean, half) + (count > 0 && count < seeds ? ' (' + count + ' of ' + seeds + ' seeds)' : '');
   byId('groups').hidden = !rows.length;
-  byId('group-table').replaceChildren(tableElement([['policy', 'group', ...shown.map(([, title]) => title)],
+  byId('group-table').replaceChildren(tableElement([['policy of the run', 'group', ...shown.map(([, title]) => title)],
     ...rows.map(row => [row.policy, row.group, ...shown.map(([key]) => cell(row[key], row.seeds))])]));
   offerNumbers('groups', setting, [['policy', 'group', ...shown.flatMap(([, title]) => withIntervalHeading(title))],
     ...rows.map(row => [row.policy, row.group, ...shown.flatMap(([key]) => row[key].slice(0, 2))])]);

@@ -135,7 +135,8 @@ class ChartDescriptionsTest {
         String words = image.replaceAll("(<[^>]*>)+", " ");
         assertTrue(words.contains(title), words);
         assertTrue(
-                words.matches("(?s).*mode game. From 2 seeds; (bands|error bars) are 95 % confidence intervals.*"), words);
+                words.matches("(?s).*mode game. From 2 seeds; (bands|error bars) are 95 % confidence intervals.*"),
+                words);
     }
 
     @Test
@@ -145,7 +146,8 @@ class ChartDescriptionsTest {
                  policies: [{policy: k-closest, ring: false, as: near}, {policy: k-random, ring: false, as: any}]}
                 """);
         open("split", "hide.cost-k=near");
-        String words = Files.readString(page.save("#figure-cost-k", "svg", folder)).replaceAll("(<[^>]*>)+", " ");
+        String words =
+                Files.readString(page.save("#figure-cost-k", "svg", folder)).replaceAll("(<[^>]*>)+", " ");
         assertTrue(words.contains("% with any") && !words.contains("with near"), words);
     }
 

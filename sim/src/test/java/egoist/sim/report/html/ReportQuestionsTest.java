@@ -107,6 +107,7 @@ class ReportQuestionsTest {
                 stored(groups, "path_cost_mean", Map.of("share", "50%", "policy", "k-random", "group", "others")),
                 rows.get(2),
                 "adopters / others");
+        assertEquals(2, ReportPage.rows(page.save("#answer", "csv", folder)).size(), "only the two leaders are saved");
         assertTrue(page.text("#group-table").contains("adopters"), "the page opens where there are adopters");
         assertTrue(page.text("#setting-2")
                 .endsWith("No peer runs these policies, because all are in groups with their own."));
@@ -139,6 +140,10 @@ class ReportQuestionsTest {
         assertEquals(
                 "Peak and recovery are means of each seed's worst outage. Recovery counts from the end of the partition at 4 min.",
                 page.text("#setting-0 .footnote"));
+        assertOnFirstScreen("#figure-outage-time h3");
+        assertTrue(page.text("#figure-cost-time .footnote").endsWith("miss any outage between two of them."));
+        page.find("#figure-recovery-s-policy summary").click();
+        assertEquals("policy time to recover (s)", page.text("#figure-recovery-s-policy thead"));
         assertTrue(page.text("[data-heading^=recovery]").contains("±"));
         assertMeanOfTwo(
                 stored(measures, "value", Map.of("measure", "recovery-s")),
