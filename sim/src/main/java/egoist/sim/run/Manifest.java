@@ -8,12 +8,14 @@ import egoist.program.ScriptProgram;
 import egoist.sim.data.FileSummary;
 import egoist.sim.deploy.DeployFacts;
 import egoist.sim.experiment.Simulation;
+import egoist.sim.group.Group;
 import egoist.sim.input.ReadSummary;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.report.Treatment;
 import egoist.sim.report.compare.OverlayRows;
 import egoist.sim.report.compare.StudyFacts;
 import egoist.sim.report.results.FolderModes;
+import egoist.sim.report.results.GroupSummary;
 import egoist.sim.report.results.ManifestPaths;
 import egoist.sim.report.results.MessageAdvice;
 import egoist.sim.report.results.ObservationTable;
@@ -280,6 +282,7 @@ public final class Manifest {
                 faultEffects.stream().map(StoredNotes::entry).toList());
         document.put(RunPeriod.MASS_FAILURES, massFailures);
         document.put("own_policies", ownPolicies());
+        document.put(GroupSummary.POLICIES, groupPolicies());
         if (recorded || sweep.scenarios().values().stream().anyMatch(Scenario::keepsHistory)) {
             document.put("history", recorded ? "samples" : "events");
         }
@@ -345,6 +348,21 @@ public final class Manifest {
                 .map(Scenario.Chosen::label)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the policies of the groups that have their own. A sweep can give one group several. */
+    private Map<String, Set<String>> groupPolicies() {
+        Map<String, Set<String>> labels = new LinkedHashMap<>();
+        for (Scenario scenario : sweep.scenarios().values()) {
+            for (Group group : scenario.groups().all()) {
+                Group.Policy own = group.policy();
+                if (own != null) {
+                    labels.computeIfAbsent(group.name(), name -> new LinkedHashSet<>())
+                            .add(own.selection().label());
+                }
+            }
+        }
+        return labels;
     }
 
     /** Describes how each data file was read. */

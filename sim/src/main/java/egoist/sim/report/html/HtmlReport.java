@@ -104,6 +104,7 @@ public final class HtmlReport {
         Map<String, Object> data = ReportData.of(folder, result);
         SideBySide sideBySide = new SideBySide(folder);
         data.put("sideBySide", sideBySide.data(result));
+        data.put("groupNotes", sideBySide.groupNotes());
         result.ifPresent(given -> data.put("answer", RankingData.of(given, folder, sideBySide::isIdle)));
         AdviceText.of(folder).ifPresent(advice -> data.put(AdviceText.FIELD, advice.json()));
         NoVerdict.of(folder)

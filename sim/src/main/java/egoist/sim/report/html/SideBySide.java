@@ -30,8 +30,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Builds the tables at the top of the HTML report that compare the groups of peers and the modes of a study. Each has a
@@ -87,6 +89,20 @@ final class SideBySide {
                                 .values()
                                 .entrySet()
                                 .containsAll(setting.point().values().entrySet()));
+    }
+
+    /** Returns the footnotes that say which policy the groups run, since rows and curves have only that of the run. */
+    List<String> groupNotes() {
+        if (!folder.manifest().has(GroupSummary.POLICIES)) {
+            return groups.isEmpty()
+                    ? List.of()
+                    : List.of("a policy is that of the run; a group that has its own keeps it");
+        }
+        return folder.manifest().path(GroupSummary.POLICIES).properties().stream()
+                .map(group -> "the group " + group.getKey() + " runs "
+                        + group.getValue().valueStream().map(JsonNode::asString).collect(Collectors.joining(" or "))
+                        + " in place of the run's policy")
+                .toList();
     }
 
     Data data(Optional<ComparisonResult> ranking) {

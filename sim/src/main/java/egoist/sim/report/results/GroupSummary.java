@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
  * @param figures the mean of each of {@link GroupColumns} over the seeds that have a value
  */
 public record GroupSummary(Treatment treatment, String group, int seeds, Map<ResultColumn, Interval> figures) {
+    /** The field of the manifest that names the policies of the groups with their own. Folders before 0.19 lack it. */
+    public static final String POLICIES = "group_policies";
+
     private static final Map<ResultColumn, String> MESSAGE_TIMES = Map.of(
             GroupColumns.PROPAGATION_P50, "messages-p50-ms",
             GroupColumns.PROPAGATION_P90, "messages-p90-ms",

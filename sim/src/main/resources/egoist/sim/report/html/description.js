@@ -2,8 +2,6 @@
 /* global axes, data, inBrackets, shortly, valueIn, valuesOf */
 /* exported describe, settingOf, shownValue */
 
-const GROUP_NOTES = data.groups.length ? ['a policy is that of the run; a group that has its own keeps it'] : [];
-
 /** Returns the setting of a figure, a run or a row of the summary. An n or k of 0 lies along an axis. */
 function settingOf({ metric, n, k, at, point }) {
   const swept = at ?? data.summary.find(row => row.point === point)?.at;
@@ -52,7 +50,7 @@ function describe(result, chosen, { hidden = [], intervals = '', footnotes = [],
     run: data.meta.name + ', ' + ('mode' in setting ? 'mode ' + setting.mode : data.meta.mode),
     basis: ofFirstSeed ? 'From the first seed only.' : seeds === '1' ? 'From 1 seed, so there are no intervals.'
       : `From ${seeds} seeds; ${intervals ? intervals + ' are 95\u00a0% confidence intervals' : 'no intervals are shown'}.`,
-    footnotes: [...footnotes, ...GROUP_NOTES, ...estimateNotes(points)].map(asSentence).join(' '),
+    footnotes: [...footnotes, ...data.groupNotes, ...estimateNotes(points)].map(asSentence).join(' '),
     columns: { ...setting, seeds, ...(percents.length ? { estimated_percent: Math.max(...percents) } : {}) }
   };
 }

@@ -96,6 +96,7 @@ class ReportQuestionsTest {
                  groups: {adopters: {share: 50%, policy: best-response}}, sweep: {share: {key: groups.adopters.share, values: [0%, 50%, 100%]}}}
                 """).resolve("groups.csv");
         assertOnFirstScreen("#compared-groups");
+        assertTrue(page.text("#compared-groups").contains("The group adopters runs best-response in place of"));
         List<NamedCsvRecord> rows = ReportPage.rows(page.save("#compared-groups", "csv", folder));
         assertEquals(
                 List.of("0% k-random", "0% k-regular", "50% k-random", "50% k-regular", "100% (none)"),
