@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,18 +44,40 @@ final class SideBySide {
     private static final String PAIRED = "Ratios are paired by seed.";
 
     /** A table, whose columns of ratios follow its other columns. */
-    record Table(String id, String title, String caption, List<String> columns, List<String> ratios, List<Row> rows) {}
-
-    record Row(Map<String, String> at, List<Cell> cells) {}
-
-    record Cell(@Nullable BigDecimal mean, @Nullable BigDecimal half, String remark) {
-        static Cell of(Interval value, String remark) {
-            return new Cell(ReportData.number(value.mean()), ReportData.number(value.halfWidth()), remark);
+    private record Table(
+            String id, String title, String caption, List<String> columns, List<String> ratios, List<Row> rows) {
+        Map<String, Object> json() {
+            Map<String, Object> json = new LinkedHashMap<>();
+            json.put("id", id);
+            json.put("title", title);
+            json.put("caption", caption);
+            json.put("columns", columns);
+            json.put("ratios", ratios);
+            json.put("rows", rows.stream().map(Row::json).toList());
+            return json;
         }
     }
 
-    /** @param first whether the tables precede the ranking */
-    record Data(List<Table> tables, boolean first) {}
+    private record Row(Map<String, String> at, List<Cell> cells) {
+        Map<String, Object> json() {
+            return new TreeMap<>(
+                    Map.of("at", at, "cells", cells.stream().map(Cell::json).toList()));
+        }
+    }
+
+    private record Cell(@Nullable BigDecimal mean, @Nullable BigDecimal half, String remark) {
+        static Cell of(Interval value, String remark) {
+            return new Cell(ReportData.number(value.mean()), ReportData.number(value.halfWidth()), remark);
+        }
+
+        Map<String, @Nullable Object> json() {
+            Map<String, @Nullable Object> json = new LinkedHashMap<>();
+            json.put("mean", mean);
+            json.put("half", half);
+            json.put("remark", remark);
+            return json;
+        }
+    }
 
     private final ResultFolder folder;
     private final List<GroupSummary> groups;
@@ -105,13 +128,23 @@ final class SideBySide {
                 .toList();
     }
 
-    Data data(Optional<ComparisonResult> ranking) {
+    /**
+     * Returns the tables, and whether they come {@code first}, before the ranking. Records become maps, because Jackson
+     * cannot inspect a class beside the older annotations that Spark loads.
+     */
+    Map<String, Object> data(Optional<ComparisonResult> ranking) {
         Optional<Table> modes = ranking.flatMap(this::ofModes);
-        // A scenario that states its question gets that answer before the groups.
-        return new Data(
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put(
+                "tables",
                 Stream.concat(modes.stream(), ranking.flatMap(this::ofGroups).stream())
-                        .toList(),
+                        .map(Table::json)
+                        .toList());
+        // A scenario that states its question gets that answer before the groups.
+        data.put(
+                "first",
                 modes.isPresent() || FolderComparisons.storedComparison(folder).isEmpty());
+        return data;
     }
 
     private Optional<Table> ofModes(ComparisonResult ranking) {
