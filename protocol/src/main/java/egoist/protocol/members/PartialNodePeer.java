@@ -111,6 +111,10 @@ public final class PartialNodePeer implements NodePeer {
             onListMessage(from, about);
         } else if (message instanceof Announcement entry) {
             exchange.take(from, entry);
+            // The last words of a leaving member can arrive after its links have closed, and then end its examination.
+            if (entry.origin() == from && entry.leaving() != Leaving.NO && !self.isNeighbour(from)) {
+                detector.check(from);
+            }
         } else if (message instanceof DatabaseSync sync) {
             exchange.take(from, sync.announcements());
         } else if (message instanceof JoinRequest request) {

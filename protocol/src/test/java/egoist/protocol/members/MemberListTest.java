@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.Leaving;
+import egoist.protocol.message.LinkClose;
 import egoist.protocol.message.ListMessage;
 import egoist.protocol.message.ListMessage.Version;
 import egoist.protocol.message.Message;
@@ -212,6 +213,21 @@ class MemberListTest {
         world.secondsUntilListsAreRight(1, 45);
         assertEquals(10 + 1, world.deaths(), "all count only the other as failed");
         assertFalse(entry(world, 0, 4).departed());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aRestartThatIsAnnouncedAfterTheLinksHaveClosedStillEndsInAVerdict(int secondsLater) {
+        MemberWorld world = MemberWorld.of(BOUNDED, 2, 14);
+        long epoch = entry(world, 0, 1).epoch();
+        world.crash(1);
+        world.peer(0).receive(1, new LinkClose(true));
+        world.peer(0).receive(1, new LinkClose(false));
+        world.run(secondsLater);
+        Announcement restart = new Announcement(1, epoch, 1, false, new int[0], new int[0], new boolean[0]);
+        world.peer(0).receive(1, restart.with(Leaving.RESTARTS));
+        assertEquals(0, world.run(55).deaths());
+        assertEquals(1, world.run(25).deaths());
     }
 
     @Test
