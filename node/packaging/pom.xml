@@ -273,11 +273,6 @@
                     <binaryCompatible>true</binaryCompatible>
                     <sourceCompatible>true</sourceCompatible>
                   </overrideCompatibilityChangeParameter>
-                  <overrideCompatibilityChangeParameter><!-- WiringProblem was a record in 0.17; delete this with the next release -->
-                    <compatibilityChange>SUPERCLASS_REMOVED</compatibilityChange>
-                    <binaryCompatible>true</binaryCompatible>
-                    <sourceCompatible>true</sourceCompatible>
-                  </overrideCompatibilityChangeParameter>
                 </overrideCompatibilityChangeParameters>
                 <includes>
                   <include>${supported}</include>
@@ -285,29 +280,6 @@
                 <excludes>
                   <exclude>@java.lang.Deprecated</exclude>
                   <exclude>@egoist.protocol.annotation.Internal</exclude>
-                  <!-- These return unsupported types. The release marked them only in NodeView. -->
-                  <exclude>egoist.node.Node#rollout()</exclude>
-                  <exclude>egoist.node.Node#linkSettings()</exclude>
-                  <exclude>egoist.node.Node#waitingStreams()</exclude>
-                  <exclude>egoist.node.Node#missingRoutes()</exclude>
-                  <!-- Removed in 0.18, with steps in the changelog; delete these lines with the next release. -->
-                  <exclude>egoist.protocol.policy.WiringPolicy#choosesFirstLinks()</exclude>
-                  <exclude>egoist.protocol.policy.WiringPolicy#observesDeliveries()</exclude>
-                  <exclude>egoist.protocol.policy.WiringPolicy#nearestNeeded(int)</exclude>
-                  <exclude>egoist.protocol.policy.WiringPolicy#ALL_PEERS</exclude>
-                  <exclude>egoist.protocol.policy.WiringPolicy#drawsLots()</exclude>
-                  <exclude>egoist.protocol.policy.WiringPolicy#explores()</exclude>
-                  <exclude>egoist.protocol.policy.WiringPolicy#followsMembershipAlone()</exclude>
-                  <exclude>egoist.protocol.policy.WiringPolicy#remembers()</exclude>
-                  <exclude>egoist.protocol.policy.WiringPolicy#chooseFirst(egoist.protocol.policy.WiringProblem,egoist.protocol.overlay.PathSums)</exclude>
-                  <exclude>egoist.protocol.policy.WiringPolicy#withAllCosts(java.util.function.IntBinaryOperator)</exclude>
-                  <exclude>egoist.protocol.policy.WiringPolicy#withWeightedSources()</exclude>
-                  <exclude>egoist.protocol.policy.WiringPolicy#forPeer(int)</exclude>
-                  <exclude>egoist.protocol.policy.WiringPolicy#acceptsLinks(int)</exclude>
-                  <exclude>egoist.protocol.policy.KClosest#nearestNeeded(int)</exclude>
-                  <exclude>egoist.protocol.policy.KRandom#nearestNeeded(int)</exclude>
-                  <exclude>egoist.protocol.forwarding.Topology$Member#legacy()</exclude>
-                  <exclude>egoist.protocol.forwarding.Topology$Member#Topology$Member(double,boolean,boolean)</exclude>
                 </excludes>
               </parameter>
             </configuration>
