@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Uses one-off tokens in overlays whose members or authority run an earlier release. */
+/** Uses one-off tokens in overlays whose members or authority run the last release. */
 @Tag("live")
 @Timeout(1800)
 class JoinBesideReleaseTest {
@@ -52,17 +52,15 @@ class JoinBesideReleaseTest {
     }
 
     /** Joins again through one member, and checks that the machine keeps the identity of its running node. */
-    private static void joinAgain(int code, InstalledNode member, String token, InstalledNode through)
-            throws Exception {
+    private static void joinAgain(InstalledNode member, String token, InstalledNode through) throws Exception {
         String id = member.get("/v1/status").path("id").asString();
-        String wait = code == 0 ? "--wait=120" : "--wait=3";
-        member.run(code, token, setUp(member, "join", wait, "--overlay.bootstrap=" + through.listen));
+        member.run(token, setUp(member, "join", "--wait=120", "--overlay.bootstrap=" + through.listen));
         assertTrue(member.run("", List.of("identity", "show")).contains(id), member::toString);
     }
 
     @Test
-    void aMemberKeepsItsIdentityWhateverRunsVersion017() throws Exception {
-        String released = ReleasedJar.of("13672442");
+    void aMemberKeepsItsIdentityWhicheverRunsTheRelease() throws Exception {
+        String released = ReleasedJar.of(ReleasedJar.LATEST);
         String current = System.getProperty("egoist.jar", ClassPath.text());
         InstalledNode server = machine("server", released);
         InstalledNode gateway = machine("gateway", current);
@@ -76,22 +74,19 @@ class JoinBesideReleaseTest {
         gateway.start();
         Await.until("the overlay", () -> sees(gateway, "server") && sees(server, "garden"), machines::toString);
 
-        String token = server.run("", List.of("invite", "--for=garden"));
-        joinAgain(1, garden, token, server);
-        joinAgain(1, garden, token, gateway);
-        assertTrue(garden.toString().contains("upgrade them first"), garden::toString);
+        joinAgain(garden, server.run("", List.of("invite", "--for=garden")), server);
+        joinAgain(garden, server.run("", List.of("invite", "--for=garden")), gateway);
 
+        String token = server.run("", List.of("invite", "--for=garden"));
         server.install(current);
-        server.run(1, "", List.of("invite", "--withdraw=gateway"));
         server.stop();
         server.start();
         gateway.stop();
         gateway.install(released);
         gateway.start();
         Await.until("the upgrade", () -> sees(gateway, "server") && sees(server, "garden"), machines::toString);
-        joinAgain(1, garden, token, gateway);
         assertTrue(server.run("", List.of("invite", "--list")).contains("garden"));
-        joinAgain(0, garden, token, server);
+        joinAgain(garden, token, gateway);
         assertFalse(server.run("", List.of("invite", "--list")).contains("garden"));
 
         InstalledNode late = machine("late", released);
@@ -103,7 +98,7 @@ class JoinBesideReleaseTest {
 
     @Test
     void theReleaseRedeemsTheTokenAndRemovesItsMember() throws Exception {
-        String released = ReleasedJar.of("13672442");
+        String released = ReleasedJar.of(ReleasedJar.LATEST);
         String current = System.getProperty("egoist.jar", ClassPath.text());
         InstalledNode server = machine("server", released);
         InstalledNode old = machine("old", released);

@@ -1,11 +1,9 @@
 package egoist.node.fleet;
 
 import egoist.cli.Columns;
-import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.config.ErrorWording;
 import egoist.config.Nearest;
-import egoist.node.client.RunningNode;
 import egoist.node.identity.AuthorityFolder;
 import egoist.node.identity.Identity;
 import egoist.node.identity.Ticket;
@@ -66,13 +64,6 @@ public final class Tokens {
                 out.println(name + " stays a member; " + local.suggest("remove " + name)
                         + " revokes it, and any lasting token for it");
             }
-        }
-        out.flush();
-        RunningNode running = local.hasNode() ? RunningNode.of(local.config(), RunningNode.TIMEOUT) : null;
-        if (running != null && running.status().path("program").asString("").startsWith("0.17.")) {
-            throw new UserError(
-                    ExitCodes.ERROR,
-                    "this machine's node still runs Egoist 0.17, and accepts withdrawn tokens until you restart it");
         }
     }
 }

@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -29,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A publisher serves one request of a node at a time, so these requests wait while {@link Positions} fetches for the
  * whole node. Their tickets are negative, which tells their replies from the others.
- *
- * <p>A publisher's replies show whether it can start a page after the earliest message that this node still needs. If
- * it cannot, only the session that needs that message can fetch, and all other requests wait for it.
  */
 final class BacklogFetcher {
     private final Recovery recovery;
@@ -40,10 +36,6 @@ final class BacklogFetcher {
     private final HeldWills wills;
     private final TopicContext context;
     private final Map<GlobalId, Fetch> fetches = new HashMap<>();
-
-    /** The sources that ignore {@link Ask#getFrom}, each with the run that does. */
-    private final Map<GlobalId, Long> inflexible = new HashMap<>();
-
     private long lastTicket;
 
     /** A request with the sessions that it is for, and the filters that each had. */
@@ -72,21 +64,6 @@ final class BacklogFetcher {
     /** Returns whether a session is behind a source. */
     boolean isBehind(GlobalId id) {
         return subscriptions.get(() -> !sessions.backlogs.behind(id).isEmpty());
-    }
-
-    /** Notes what any page shows of its source. */
-    void saw(GlobalId id, Page page) {
-        if (page.getReadsFrom()) {
-            inflexible.remove(id);
-        } else {
-            inflexible.put(id, recovery.positions.run(id));
-        }
-    }
-
-    /** Returns whether a source would answer a request for the messages after a sequence with earlier ones. */
-    boolean isBlocked(GlobalId id, long from) {
-        return Objects.equals(inflexible.get(id), recovery.positions.run(id))
-                && sessions.claim(id, from, false) != null;
     }
 
     /** Must be called once a second, after the node has been given its rules. */
@@ -133,9 +110,7 @@ final class BacklogFetcher {
 
     private void ask(GlobalId id, Fetch fetch) {
         Position position = recovery.positions.of(id);
-        if (fetch.sent
-                || subscriptions.get(sessions::isCrowded)
-                || (recovery.positions.isBehind(id) && !isBlocked(id, position.sequence()))) {
+        if (fetch.sent || subscriptions.get(sessions::isCrowded) || recovery.positions.isBehind(id)) {
             return;
         }
         Request request = fetch.request != null
@@ -178,7 +153,6 @@ final class BacklogFetcher {
         List<Long> starts = ready.stream()
                 .map(session -> session.backlog.position(id))
                 .distinct()
-                .filter(start -> !isBlocked(id, start))
                 .sorted()
                 .toList();
         if (starts.isEmpty()) {
@@ -206,7 +180,6 @@ final class BacklogFetcher {
         if (fetch == null || request == null || request.ticket != page.getTicket()) {
             return;
         }
-        saw(id, page);
         if (page.hasReferral() && page.getAfter() == request.from) {
             fetch.sent &= !fetch.pacing.follow(page.getReferral());
             ask(id, fetch);

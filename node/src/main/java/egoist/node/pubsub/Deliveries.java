@@ -50,11 +50,8 @@ final class Deliveries {
         this.context = context;
         this.publisher = publisher;
 
-        this.positions = new Positions(
-                clock,
-                context,
-                (ask, forEnd) -> recovery().ask(ask, forEnd),
-                (id, from) -> recovery().backlogs.isBlocked(id, from));
+        this.positions =
+                new Positions(clock, context, (ask, forEnd) -> recovery().ask(ask, forEnd));
         this.checkpoints = new Checkpoints(this, sessions, positions, store, context.self());
         this.wills = new HeldWills(checkpoints::add, clock);
         this.intake = new Intake(subscriptions, store, wills, context, clock, this::offerReplacement);

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +41,6 @@ final class Positions {
     private final MessageClock clock;
     private final TopicContext context;
     private final BiConsumer<Ask, Boolean> asker;
-    private final BiPredicate<GlobalId, Long> paused;
     private final Map<GlobalId, Source> sources = new LinkedHashMap<>();
     private final Set<GlobalId> changed = new HashSet<>();
 
@@ -89,14 +87,8 @@ final class Positions {
      * Creates the component.
      *
      * @param asker sends a request, with whether it is only for the end of the log
-     * @param paused tells whether a source cannot serve the messages after a position until a session has caught up
      */
-    Positions(
-            MessageClock clock,
-            TopicContext context,
-            BiConsumer<Ask, Boolean> asker,
-            BiPredicate<GlobalId, Long> paused) {
-        this.paused = paused;
+    Positions(MessageClock clock, TopicContext context, BiConsumer<Ask, Boolean> asker) {
         this.context = context;
         this.clock = clock;
         this.asker = asker;
@@ -381,9 +373,7 @@ final class Positions {
     /** Asks a source for its next page, unless none is needed or one is under way. */
     void ask(GlobalId id) {
         Source source = source(id);
-        if (source.state == SourceState.BEHIND
-                && !interest(id).equals(Interest.NONE)
-                && !paused.test(id, source.position)) {
+        if (source.state == SourceState.BEHIND && !interest(id).equals(Interest.NONE)) {
             source.on(Event.ASKED);
             source.askedAfter = source.position;
             asker.accept(

@@ -368,7 +368,6 @@ final class Recovery {
             backlogs.receive(id, page, transitMillis);
             return;
         }
-        backlogs.saw(id, page);
         if (!page.hasOpening()) {
             heard(id, page.getRuns());
         }

@@ -72,9 +72,7 @@ final class SourceLags {
 
     /** Returns whether this node's own sessions are the only reason for which it is behind a source. */
     private boolean isPaused(GlobalId id) {
-        return positions.isBehind(id)
-                ? recovery.backlogs.isBlocked(id, positions.of(id).sequence())
-                : recovery.backlogs.isBehind(id);
+        return !positions.isBehind(id) && recovery.backlogs.isBehind(id);
     }
 
     private boolean mayHoldMessages(GlobalId absent) {

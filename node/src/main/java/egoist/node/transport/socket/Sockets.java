@@ -16,10 +16,7 @@ import javax.net.ssl.SSLSocketFactory;
 /** Static helpers for a node's TCP sockets: they set socket options, start TLS, and close sockets without throwing. */
 public final class Sockets {
     /** The application protocol (ALPN) of the connections between members. */
-    public static final String LINKING = "egoist/1";
-
-    /** The application protocol without which the {@code join} of version 0.17 takes a member for too old. */
-    private static final String JOINING = "egoist-join/1";
+    private static final String LINKING = "egoist/1";
 
     private static final String[] PROTOCOLS = {"TLSv1.3"};
 
@@ -85,7 +82,7 @@ public final class Sockets {
         tls.setUseClientMode(client);
         SSLParameters parameters = tls.getSSLParameters();
         parameters.setProtocols(PROTOCOLS);
-        parameters.setApplicationProtocols(client ? new String[] {LINKING} : new String[] {JOINING, LINKING});
+        parameters.setApplicationProtocols(new String[] {LINKING});
         if (!client) {
             parameters.setNeedClientAuth(true);
         }
