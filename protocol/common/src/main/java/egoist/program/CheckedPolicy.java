@@ -10,7 +10,6 @@ import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.LinkFacts;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.PolicyHints;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.Recorded;
@@ -315,7 +314,7 @@ public final class CheckedPolicy implements PolicyDecorator, AutoCloseable {
      */
     static String where(WiringProblem problem) {
         Envelope envelope = PolicyMessaging.letterOf(problem);
-        return "peer " + ProblemBuilder.peerNumber(problem)
+        return "peer " + problem.peerNumber()
                 + (envelope == null
                         ? ", n = " + problem.members().length
                         : envelope.peer() == problem.self() ? ", a timer" : ", a letter from " + envelope.peer())

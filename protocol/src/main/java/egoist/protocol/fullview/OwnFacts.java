@@ -3,13 +3,14 @@ package egoist.protocol.fullview;
 import egoist.protocol.Environment;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.overlay.LinkStateDatabase;
+import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.BriefProblems;
 import egoist.protocol.policy.Envelope;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.LinkFacts;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Observations;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -83,7 +84,7 @@ final class OwnFacts {
         }
         // A talking policy may have neighbours that this peer knows only from a letter.
         int[] current = problem.current().toArray();
-        int[] known = talks ? ProblemBuilder.union(problem.members(), current) : problem.members();
+        int[] known = talks ? SortedIds.union(problem.members(), current) : problem.members();
         return problem.with(problem.observations()
                 .withFacts(facts(current, peer -> Arrays.binarySearch(known, peer) >= 0, known)));
     }
@@ -93,7 +94,7 @@ final class OwnFacts {
         int[] candidates = Mailbox.candidates(current, envelope);
         Observations observed = Observations.of(memory)
                 .withFacts(read ? facts(current.toArray(), peer -> true, withNeighbours(candidates)) : null);
-        return ProblemBuilder.brief(
+        return BriefProblems.talking(
                         self,
                         context.degree(),
                         context.config().metric().algebra(),
@@ -107,7 +108,7 @@ final class OwnFacts {
     /** Returns some peers, this one and its neighbours, ascending. Negative ids are left out. */
     private int[] withNeighbours(int... peers) {
         IntStream linked = links.all().stream().mapToInt(link -> link.neighbour);
-        return ProblemBuilder.union(
+        return SortedIds.union(
                 IntStream.concat(IntStream.of(peers), linked)
                         .filter(peer -> peer >= 0)
                         .toArray(),
@@ -151,7 +152,7 @@ final class OwnFacts {
     WiringProblem request(int requester, Memory memory, long seed) {
 
         LinkFacts facts = facts(new int[] {requester}, peer -> peer >= 0, withNeighbours(requester));
-        return ProblemBuilder.request(
+        return BriefProblems.request(
                 self, context.degree(), context.config().metric().algebra(), facts, links.wiring(), seed, memory);
     }
 

@@ -4,11 +4,11 @@ import egoist.protocol.Environment;
 import egoist.protocol.Timer;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.IdSet;
+import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Envelope;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.PolicyHooks;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.TalkingPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -95,14 +95,21 @@ final class TalkingCalls implements PolicyCalls {
                 costs[peer] = problem.algebra() == PathAlgebra.ADDITIVE ? PathAlgebra.MAX_LINK_COST : 0;
             }
         }
-        int[] members = ProblemBuilder.union(problem.members(), neighbours);
-        return new ProblemBuilder(self, problem.degree(), problem.algebra(), members)
-                .costs(problem.overlay(), costs)
-                .ring(context.config().ring().sorted(members))
-                .weights(problem.weights())
-                .candidates(ProblemBuilder.union(problem.linkable(), neighbours))
-                .ties(problem.ties())
-                .build(problem.current(), problem.seed(), memory);
+        int[] members = SortedIds.union(problem.members(), neighbours);
+        return new WiringProblem(
+                self,
+                problem.degree(),
+                problem.algebra(),
+                problem.overlay(),
+                costs,
+                members,
+                context.config().ring().sorted(members),
+                problem.weights(),
+                SortedIds.union(problem.linkable(), neighbours),
+                problem.current(),
+                problem.seed(),
+                memory,
+                problem.ties());
     }
 
     @Override

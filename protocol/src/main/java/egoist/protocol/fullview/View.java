@@ -13,7 +13,6 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.PolicyHooks;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.bestresponse.CandidateFilter;
 import egoist.protocol.policy.runtime.FixedLinks;
@@ -97,14 +96,20 @@ final class View {
         }
         Overlay overlay = overlay(members, announcements, ids);
         int[] weights = context.config().preference().weights(self, members, ids);
-        return new ProblemBuilder(
-                        self, context.degree(), context.config().metric().algebra(), members)
-                .costs(overlay, linkCosts)
-                .ring(context.config().ring().sorted(members))
-                .weights(orphans.weights(overlay, members, chosen, weights))
-                .candidates(candidates(members, chosen, ids, seed))
-                .ties(context.config().ring().place(self))
-                .build(chosen, seed, memory);
+        return new WiringProblem(
+                self,
+                context.degree(),
+                context.config().metric().algebra(),
+                overlay,
+                linkCosts,
+                members,
+                context.config().ring().sorted(members),
+                orphans.weights(overlay, members, chosen, weights),
+                candidates(members, chosen, ids, seed),
+                chosen,
+                seed,
+                memory,
+                context.config().ring().place(self));
     }
 
     /**

@@ -16,11 +16,11 @@ import egoist.protocol.message.Pong;
 import egoist.protocol.message.ViewMessage;
 import egoist.protocol.message.ViewMessage.Shuffle;
 import egoist.protocol.overlay.OverlayEvent;
+import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.partialview.PartialPeer;
 import egoist.protocol.partialview.PartialViews;
 import egoist.protocol.partialview.Workspace;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.WiringProblem;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -91,7 +91,7 @@ final class HostedPartialPeer {
 
     /** Returns the peers at the other end of any open link, ascending. */
     int[] neighbours() {
-        return oldLinks.isEmpty() ? ProblemBuilder.union(peer.allNeighbours()) : withOldLinks(peer.allNeighbours());
+        return oldLinks.isEmpty() ? SortedIds.union(peer.allNeighbours()) : withOldLinks(peer.allNeighbours());
     }
 
     Wiring wiring() {
@@ -107,7 +107,7 @@ final class HostedPartialPeer {
     }
 
     private int[] withOldLinks(int[] peers) {
-        return ProblemBuilder.union(
+        return SortedIds.union(
                 peers, oldLinks.stream().mapToInt(Integer::intValue).toArray());
     }
 

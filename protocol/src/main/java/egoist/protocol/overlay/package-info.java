@@ -16,7 +16,7 @@
  *   <li>The link-state database, which holds each peer's latest announcement of its links: {@code LinkStateDatabase},
  *       {@code AnnouncementStore}, {@code AnnouncementArray} and {@code AnnouncementColumns}.
  *   <li>Checks of the links that peers announce: {@code LinkDisputes} and {@code LinkAudit}.
- *   <li>Compact sets of peer ids: {@code IdSet} and {@code NearlyAllIds}.
+ *   <li>Compact sets of peer ids: {@code IdSet}, {@code NearlyAllIds} and {@code SortedIds}.
  * </ul>
  *
  * <h2>Threads</h2>

@@ -11,14 +11,15 @@ import egoist.protocol.message.ViewMessage.Shuffle;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.OverlayEvent.Cause;
 import egoist.protocol.overlay.OverlayEvent.Kind;
+import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.RefusalException;
+import egoist.protocol.policy.BriefProblems;
 import egoist.protocol.policy.Envelope;
 import egoist.protocol.policy.LinkFacts;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Observations;
 import egoist.protocol.policy.PolicyHooks;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.Decision;
@@ -128,7 +129,7 @@ public final class BarePeer implements OverlayPeer {
             Wiring current = links;
             int[] known = contacts.peers();
             mailbox.heardOf(known);
-            call(() -> ProblemBuilder.union(current.toArray(), known), null);
+            call(() -> SortedIds.union(current.toArray(), known), null);
         }
     }
 
@@ -155,7 +156,7 @@ public final class BarePeer implements OverlayPeer {
         WiringPolicy policy = PolicyHooks.forPeer(config.policy(), id);
         mailbox.heardOf(id);
         Observations observed = Observations.ofCall(memory, facts(now), mailbox.call(links, envelope, now));
-        WiringProblem problem = ProblemBuilder.briefOnDemand(
+        WiringProblem problem = BriefProblems.talkingOnDemand(
                 id, config.degree(), PathAlgebra.ADDITIVE, candidates, links, random.nextLong(), observed);
         Decision decision = Decision.of(policy, problem);
         memory = decision.nextMemory(policy, problem);

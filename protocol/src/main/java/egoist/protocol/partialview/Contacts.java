@@ -6,7 +6,7 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.Timer;
 import egoist.protocol.message.Leave;
 import egoist.protocol.message.ViewMessage.Shuffle;
-import egoist.protocol.policy.ProblemBuilder;
+import egoist.protocol.overlay.SortedIds;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
@@ -69,7 +69,7 @@ final class Contacts {
 
     void onReply(Shuffle reply) {
         if (reply.entries().length > 0) {
-            peers = ProblemBuilder.union(
+            peers = SortedIds.union(
                     Arrays.stream(reply.entries()).mapToInt(MemberSample::peer).toArray());
         }
     }

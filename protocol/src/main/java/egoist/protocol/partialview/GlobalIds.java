@@ -3,7 +3,6 @@ package egoist.protocol.partialview;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.policy.Observations;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.Renumbering;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
@@ -48,12 +47,19 @@ final class GlobalIds {
                 .withLinkCounts(null)
                 .renumbered(to)
                 .withLinkCounts(localCounts == null ? null : linkCounts);
-        return new ProblemBuilder(ids[local.self()], local.degree(), local.algebra(), to.set(local.members()))
-                .costs(overlay, costs)
-                .ring(to.list(local.ring()))
-                .weights(weights)
-                .candidates(to.set(Objects.requireNonNull(local.candidates())))
-                .build(Renumbering.wiring(local.current(), to.ids()), local.seed(), observed);
+        return new WiringProblem(
+                ids[local.self()],
+                local.degree(),
+                local.algebra(),
+                overlay,
+                costs,
+                to.set(local.members()),
+                to.list(local.ring()),
+                weights,
+                to.set(Objects.requireNonNull(local.candidates())),
+                Renumbering.wiring(local.current(), to.ids()),
+                local.seed(),
+                observed);
     }
 
     private void reserve(int[] ids) {

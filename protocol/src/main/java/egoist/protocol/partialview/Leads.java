@@ -3,7 +3,7 @@ package egoist.protocol.partialview;
 import egoist.protocol.message.ViewMessage.Survey;
 import egoist.protocol.message.ViewMessage.SurveyReply;
 import egoist.protocol.overlay.RandomSample;
-import egoist.protocol.policy.ProblemBuilder;
+import egoist.protocol.overlay.SortedIds;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Objects;
@@ -75,7 +75,7 @@ final class Leads {
         RandomSample.draw(named, 0, count, named.length, random);
         int[] drawn = Arrays.copyOf(named, count);
         Arrays.stream(drawn).forEach(peer -> inquiry.ask(peer, wanted));
-        found = ProblemBuilder.union(found, drawn);
+        found = SortedIds.union(found, drawn);
         missing -= drawn.length;
         naming = PartialPeerContext.NO_PEERS;
     }

@@ -1,7 +1,7 @@
 package egoist.protocol.partialview;
 
 import static egoist.protocol.metric.PathAlgebra.NO_LINK;
-import static egoist.protocol.policy.ProblemBuilder.union;
+import static egoist.protocol.overlay.SortedIds.union;
 
 import egoist.protocol.message.ViewMessage.Survey;
 import egoist.protocol.message.ViewMessage.SurveyReply;
@@ -9,13 +9,13 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Arrivals;
+import egoist.protocol.policy.BriefProblems;
 import egoist.protocol.policy.Discovery;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.LinkFacts;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Observations;
 import egoist.protocol.policy.PolicyHints;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
@@ -123,12 +123,20 @@ final class LocalProblems {
         Observations observed = observed(policy.reads(degree), needs, known)
                 .withLinkCounts(countsLinks ? linkCounts(known, inquiry) : null)
                 .withLandmarks(vectors == null ? null : vectors.distances(inquiry, ids.peersWith()));
-        WiringProblem problem = new ProblemBuilder(0, degree, PathAlgebra.ADDITIVE, members)
-                .costs(overlay, costs)
-                .weights(weights)
-                .candidates(union(ids.ids(candidates)))
-                .ties(self.config.ring().place(self.id))
-                .build(Wiring.of(ids.ids(current)), inquiry.seed, observed);
+        WiringProblem problem = new WiringProblem(
+                0,
+                degree,
+                PathAlgebra.ADDITIVE,
+                overlay,
+                costs,
+                members,
+                /* ring= */ members,
+                weights,
+                union(ids.ids(candidates)),
+                Wiring.of(ids.ids(current)),
+                inquiry.seed,
+                observed,
+                self.config.ring().place(self.id));
         if (talker != null) {
             return talker.round(problem, ids.peersWith(), needs);
         }
@@ -214,7 +222,7 @@ final class LocalProblems {
         Wiring current = Wiring.of(
                 Arrays.stream(table.peers(NeighbourLinks.OPEN)).map(id).toArray());
         LinkFacts links = Objects.requireNonNull(facts).of(peers, requester);
-        WiringProblem problem = ProblemBuilder.request(
+        WiringProblem problem = BriefProblems.request(
                         0, self.config.degree(), PathAlgebra.ADDITIVE, links, current, self.random.nextLong(), memory)
                 .withTies(self.config.ring().place(self.id));
         int requesterId = requester < 0 ? requester : id.applyAsInt(requester);

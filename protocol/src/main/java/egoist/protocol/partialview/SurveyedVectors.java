@@ -3,9 +3,9 @@ package egoist.protocol.partialview;
 import static egoist.protocol.partialview.DistanceVector.MAX_DISTANCE;
 import static egoist.protocol.policy.LandmarkDistances.FAR;
 
+import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.LandmarkDistances;
-import egoist.protocol.policy.ProblemBuilder;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.stream.IntStream;
@@ -56,8 +56,7 @@ final class SurveyedVectors {
     void correct(Inquiry inquiry, Wiring chosen) {
         LandmarkChoice choice = choice(inquiry);
         long[] reference = choice.reference();
-        int[] least =
-                over(ProblemBuilder.union(table.peers(NeighbourLinks.BACK), chosen.toArray()), inquiry, reference);
+        int[] least = over(SortedIds.union(table.peers(NeighbourLinks.BACK), chosen.toArray()), inquiry, reference);
         long[] vector = IntStream.range(0, least.length)
                 .filter(i -> least[i] < FAR)
                 .mapToLong(i -> (reference[i] & ~MAX_DISTANCE) | least[i])

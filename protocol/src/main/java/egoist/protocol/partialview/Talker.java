@@ -1,17 +1,17 @@
 package egoist.protocol.partialview;
 
-import static egoist.protocol.policy.ProblemBuilder.union;
+import static egoist.protocol.overlay.SortedIds.union;
 
 import egoist.protocol.Timer;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.BriefProblems;
 import egoist.protocol.policy.Discovery;
 import egoist.protocol.policy.Envelope;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.LinkFacts;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Observations;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.Decision;
 import egoist.protocol.policy.runtime.Mailbox;
@@ -158,7 +158,7 @@ final class Talker {
         LinkFacts links = Objects.requireNonNull(facts(
                 PartialPeerContext.NO_PEERS, requester < 0 ? PartialPeerContext.NO_PEERS : new int[] {requester}));
         Wiring open = table.wiring(NeighbourLinks.OPEN);
-        WiringProblem problem = ProblemBuilder.request(
+        WiringProblem problem = BriefProblems.request(
                 self.id, self.config.degree(), PathAlgebra.ADDITIVE, links, open, self.random.nextLong(), memory);
         if (screens != null) {
             screens.pose(problem, requester, requester, null);
@@ -169,7 +169,7 @@ final class Talker {
 
     private WiringProblem brief(int[] candidates, Wiring current) {
         Observations observed = Observations.of(memory).withFacts(facts(candidates, current.toArray()));
-        return ProblemBuilder.brief(
+        return BriefProblems.talking(
                 self.id,
                 self.config.degree(),
                 PathAlgebra.ADDITIVE,

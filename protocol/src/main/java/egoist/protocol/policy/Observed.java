@@ -1,6 +1,7 @@
 package egoist.protocol.policy;
 
 import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.policy.Reads.Input;
 import java.util.Arrays;
 import java.util.Map;
@@ -107,7 +108,7 @@ public final class Observed {
                     count(Input.LANDMARKS),
                     all.run().unhurried(facts().nowMicros()));
         }
-        return known.among(ProblemBuilder.union(ProblemBuilder.union(problem.linkable(), partners()), problem.self()));
+        return known.among(SortedIds.union(SortedIds.union(problem.linkable(), partners()), problem.self()));
     }
 
     private int count(Input input) {

@@ -1,5 +1,6 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
@@ -49,6 +50,27 @@ public record Renumbering(IntUnaryOperator ids, int size) {
                 converted.add(ids.applyAsInt(from), ids.applyAsInt(overlay.targets()[link]), overlay.costs()[link]);
             }
         }
+    }
+
+    /** Converts a problem. The policy's memory needs no conversion, because the policy sees only the new ids. */
+    public WiringProblem problem(WiringProblem problem) {
+        boolean brief = problem.isBrief();
+        int[] weights = problem.weights();
+        int[] candidates = problem.candidates();
+        return new WiringProblem(
+                ids.applyAsInt(problem.self()),
+                problem.degree(),
+                problem.algebra(),
+                brief ? new Overlay(0, 1) : overlay(problem.overlay()),
+                brief ? new int[0] : byId(problem.linkCosts(), PathAlgebra.NO_LINK),
+                set(problem.members()),
+                list(problem.ring()),
+                weights == null ? null : byId(weights, 0),
+                candidates == null ? null : set(candidates),
+                wiring(problem.current(), ids),
+                problem.seed(),
+                problem.observations().renumbered(this),
+                problem.ties());
     }
 
     public static Wiring wiring(Wiring wiring, IntUnaryOperator ids) {

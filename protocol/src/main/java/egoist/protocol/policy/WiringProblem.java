@@ -265,8 +265,24 @@ public final class WiringProblem {
         return others.linkCost(peer);
     }
 
-    /** Returns whether the problem lacks link costs and links. */
-    boolean isBrief() {
+    /**
+     * Returns the number by which the user knows the deciding peer. A peer with a partial view has the id 0 in its
+     * problems, and its number as the seed for {@link #ties}. On a node that seed is a random key.
+     *
+     * @hidden
+     */
+    @Internal
+    public int peerNumber() {
+        return self == 0 && ties == (int) ties ? (int) ties : self;
+    }
+
+    /**
+     * Returns whether the problem lacks link costs and links.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean isBrief() {
         require(Input.COSTS);
         return others.costCount() == 0;
     }

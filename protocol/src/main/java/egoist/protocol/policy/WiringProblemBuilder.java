@@ -3,6 +3,7 @@ package egoist.protocol.policy;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.OverlayGraphView;
+import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy.LinkUse;
 import egoist.protocol.random.SplitMix64;
@@ -197,7 +198,7 @@ public final class WiringProblemBuilder {
     /** Sets the peers to which the deciding peer may link, in any order; by default all. */
     public WiringProblemBuilder candidates(int... ids) {
         Arrays.stream(Objects.requireNonNull(ids, "candidates")).forEach(peer -> requirePeer("candidates", peer));
-        candidates = ProblemBuilder.union(ids);
+        candidates = SortedIds.union(ids);
         return this;
     }
 
@@ -211,12 +212,20 @@ public final class WiringProblemBuilder {
     public WiringProblem build() {
         Memory twoWay = new TwoWayReading(carrying.copy(), Wiring.of(targets(opened, self)), Memory.NONE);
         int[] members = IntStream.range(0, peers).toArray();
-        return new ProblemBuilder(self, degree, PathAlgebra.ADDITIVE, members)
-                .costs(oneWay.copy(), delaysMicros[self].clone())
-                .weights(weights)
-                .candidates(candidates)
-                .build(Wiring.of(targets(oneWay, self)), new SplitMix64(seed * peers + self).nextLong(), twoWay)
-                .forLinks(bothWays ? LinkUse.BOTH_WAYS : LinkUse.ONE_WAY);
+        long ownSeed = new SplitMix64(seed * peers + self).nextLong();
+        WiringProblem problem = new WiringProblem(
+                self,
+                degree,
+                PathAlgebra.ADDITIVE,
+                oneWay.copy(),
+                delaysMicros[self].clone(),
+                members,
+                weights,
+                candidates,
+                Wiring.of(targets(oneWay, self)),
+                ownSeed,
+                twoWay);
+        return problem.forLinks(bothWays ? LinkUse.BOTH_WAYS : LinkUse.ONE_WAY);
     }
 
     private static int[] targets(Overlay links, int peer) {

@@ -12,7 +12,8 @@
  * <ul>
  *   <li>The interface and its input: {@code WiringPolicy}, {@code WiringProblem}, {@code Memory}, {@code WiringCost}
  *       and {@code TieOrder}. {@code WiringProblemBuilder} (with {@code TwoWayReading}) creates an input from a matrix
- *       of delays. The simulator and the node use {@code ProblemBuilder} and {@code Renumbering} instead.
+ *       of delays. The simulator and the node call the constructors, and use {@code BriefProblems} and
+ *       {@code Renumbering}.
  *   <li>Optional inputs: a policy declares them with {@code Reads}, and gets them from {@code Observed} and
  *       {@code Deliveries} (with {@code BlockPaths} and {@code ReversedOverlay}). {@code Observations} carries them,
  *       with {@code LinkFacts}, {@code Arrivals}, {@code LandmarkDistances} and {@code RunFacts}. {@code InputTraits} describes each input, and

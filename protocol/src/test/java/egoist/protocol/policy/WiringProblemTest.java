@@ -67,7 +67,7 @@ class WiringProblemTest {
     void partsOnDemandAreBuiltOnceAndOnlyIfTheyAreRead() {
         AtomicInteger built = new AtomicInteger();
         Observations observed = Observations.ofCall(Memory.NONE, null, new Call(PEERS, 1, 1, null));
-        WiringProblem problem = ProblemBuilder.briefOnDemand(
+        WiringProblem problem = BriefProblems.talkingOnDemand(
                 0, 2, PathAlgebra.ADDITIVE, () -> new int[] {built.incrementAndGet()}, Wiring.EMPTY, 0, observed);
         WiringProblem copy = problem.withDegree(1).after(Wiring.of(2), Memory.NONE);
         copy.withCandidates(new int[0]).newOutbox();

@@ -2,7 +2,9 @@ package egoist.sim.game;
 
 import egoist.program.CheckedPolicy;
 import egoist.protocol.overlay.PathSums;
+import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.BriefProblems;
 import egoist.protocol.policy.Call;
 import egoist.protocol.policy.Envelope;
 import egoist.protocol.policy.InLinkRule;
@@ -10,7 +12,6 @@ import egoist.protocol.policy.LinkFacts;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Observations;
 import egoist.protocol.policy.PolicyHooks;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -213,7 +214,7 @@ final class GameProblems {
                 Observations.ofCall(memories[peer], facts(peer, nowMicros), call(peer, allowance, envelope, nowMicros));
         Supplier<int[]> candidates = () -> Mailbox.candidates(current, envelope);
         return talk(
-                ProblemBuilder.briefOnDemand(peer, degrees[peer], seen.algebra(), candidates, current, seed, observed),
+                BriefProblems.talkingOnDemand(peer, degrees[peer], seen.algebra(), candidates, current, seed, observed),
                 nowMicros);
     }
 
@@ -254,7 +255,7 @@ final class GameProblems {
                 admitted = admitted.without(other);
             } else if (limits != null && !limits.admits(other, problem)) {
                 admitted = admitted.without(other);
-                refused = ProblemBuilder.union(refused, other);
+                refused = SortedIds.union(refused, other);
             }
         }
         return new TurnsAhead.Turn(problem, decision.withLinks(admitted), refused.length, refused);
@@ -291,7 +292,7 @@ final class GameProblems {
         long seed = SplitMix64.mix(seeds.seed("request", (long) requester * members.length + peer) + nowMicros);
         LinkFacts facts = inLinks.facts(peer, requester, nowMicros);
         return rule.close(
-                ProblemBuilder.request(
+                BriefProblems.request(
                         peer, degrees[peer], seen.algebra(), facts, links.wirings()[peer], seed, memories[peer]),
                 requester);
     }

@@ -5,8 +5,6 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BestResponse;
-import egoist.protocol.policy.Memory;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.sim.measure.Measured;
@@ -112,9 +110,8 @@ public final class NewcomerStudy {
     private double cost(WiringPolicy policy, int number, int[] linkCosts, long seed) {
         int newcomer = present.length - 1;
         int links = policy.degree(degree, present.length, number);
-        WiringProblem problem = new ProblemBuilder(newcomer, links, algebra, present)
-                .costs(overlay, linkCosts)
-                .build(Wiring.EMPTY, seed, Memory.NONE);
+        WiringProblem problem = new WiringProblem(
+                newcomer, links, algebra, overlay, linkCosts, present, null, null, Wiring.EMPTY, seed);
         long[] paths = new long[present.length];
         dijkstra.fromRewired(overlay, algebra, newcomer, policy.choose(problem), linkCosts, paths);
         double sum = 0;

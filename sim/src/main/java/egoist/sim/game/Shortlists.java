@@ -2,9 +2,9 @@ package egoist.sim.game;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.PolicyHooks;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.Surroundings;
@@ -134,7 +134,7 @@ final class Shortlists {
             list[count] = random.nextInt(linkCosts.length);
             count += accepts.test(list[count]) ? 1 : 0;
         }
-        return ProblemBuilder.union(whole.current().toArray(), list);
+        return SortedIds.union(whole.current().toArray(), list);
     }
 
     /** The few peers that one peer knows in its turn. */

@@ -7,7 +7,6 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.PolicyHints;
 import egoist.protocol.policy.PolicyHooks;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -187,8 +186,7 @@ public final class MixedPolicy implements PolicyHooks, PolicyHints, Decision.Mak
 
     @Override
     public Decision decide(WiringProblem problem) {
-        return Decision.of(
-                deciding(problem.self()), ProblemBuilder.isBrief(problem) ? problem : limited(adapted(problem)));
+        return Decision.of(deciding(problem.self()), problem.isBrief() ? problem : limited(adapted(problem)));
     }
 
     @Override

@@ -4,7 +4,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.PolicyHooks;
-import egoist.protocol.policy.ProblemBuilder;
+import egoist.protocol.policy.Renumbering;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.Decision;
@@ -69,6 +69,6 @@ record RenumberedPolicy(WiringPolicy policy, LocalIds ids) implements PolicyDeco
     private WiringProblem inScenario(WiringProblem problem) {
         int size =
                 Math.max(problem.linkCosts().length, PolicyMessaging.of(problem).ids());
-        return ProblemBuilder.renumbered(problem, ids::toScenario, ids.scenarioSize(size));
+        return new Renumbering(ids::toScenario, ids.scenarioSize(size)).problem(problem);
     }
 }

@@ -5,7 +5,6 @@ import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.Memory;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -62,7 +61,7 @@ public record LimitedLinks(WiringPolicy policy, int mostLinks, double inLinks) i
 
     private WiringProblem limited(WiringProblem given) {
         WiringProblem problem = given.forLinks(linkUse());
-        if (policy.inLinkRule() != null || ProblemBuilder.isBrief(problem)) {
+        if (policy.inLinkRule() != null || problem.isBrief()) {
             return problem;
         }
         WiringProblem limited = TwoWayLinks.withRoom(problem, mostLinks);

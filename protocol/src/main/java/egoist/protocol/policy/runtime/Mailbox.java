@@ -1,10 +1,10 @@
 package egoist.protocol.policy.runtime;
 
 import egoist.protocol.message.Letter;
+import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Call;
 import egoist.protocol.policy.Envelope;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.TalkingPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.ArrayDeque;
@@ -176,7 +176,7 @@ public final class Mailbox {
         int[] named = envelope.letter().peers();
         int[] heard = Arrays.copyOf(named, named.length + 1);
         heard[named.length] = envelope.peer();
-        return ProblemBuilder.union(current.toArray(), heard);
+        return SortedIds.union(current.toArray(), heard);
     }
 
     /**

@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import egoist.protocol.message.Letter;
 import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Envelope;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.PolicyOutbox;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.Recorded;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -22,8 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /** The limits of what a call emits, and the operations on sets of peers that each call needs. */
 class CallsTest {
-    private static final WiringProblem PROBLEM =
-            new ProblemBuilder(0, 1, PathAlgebra.ADDITIVE, new int[] {0, 1}).build(Wiring.EMPTY, 1, Memory.NONE);
+    private static final WiringProblem PROBLEM = new WiringProblem(
+            0, 1, PathAlgebra.ADDITIVE, new Overlay(0, 1), new int[0], new int[] {0, 1}, null, null, Wiring.EMPTY, 1);
     private static final Letter LETTER = Letter.of(null);
 
     private final Mailbox mailbox = new Mailbox();
@@ -97,9 +98,9 @@ class CallsTest {
                             .distinct()
                             .sorted()
                             .toArray(),
-                    ProblemBuilder.union(some, more));
-            Wiring first = Wiring.of(ProblemBuilder.union(some));
-            Wiring second = Wiring.of(ProblemBuilder.union(more));
+                    SortedIds.union(some, more));
+            Wiring first = Wiring.of(SortedIds.union(some));
+            Wiring second = Wiring.of(SortedIds.union(more));
             assertArrayEquals(
                     IntStream.of(first.toArray())
                             .filter(peer -> !second.contains(peer))

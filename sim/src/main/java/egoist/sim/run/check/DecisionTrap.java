@@ -6,7 +6,6 @@ import egoist.program.ScriptDebugger;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.RefusalException;
 import egoist.protocol.policy.InLinkRule;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.Decision;
@@ -109,7 +108,7 @@ public final class DecisionTrap {
 
         @Override
         public Decision decide(WiringProblem problem) {
-            long number = ProblemBuilder.peerNumber(problem);
+            long number = problem.peerNumber();
             if ((PolicyMessaging.letterOf(problem) != null) != ofLetters) {
                 return springOnFailure(
                         problem, null, "a letter to peer " + number + ":", () -> Decision.of(policy, problem));

@@ -4,12 +4,13 @@ import egoist.config.InvalidProgramException;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.BriefProblems;
 import egoist.protocol.policy.Call;
 import egoist.protocol.policy.Envelope;
 import egoist.protocol.policy.LinkFacts;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Observations;
-import egoist.protocol.policy.ProblemBuilder;
+import egoist.protocol.policy.Renumbering;
 import egoist.protocol.policy.RunFacts;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -131,7 +132,7 @@ final class LetterCheck {
     private void call(int peer, @Nullable Envelope envelope) {
         int offset = firstId + peer * PEERS;
         WiringProblem problem =
-                ProblemBuilder.renumbered(problem(peer, envelope), number -> number + offset, firstId + PEERS * PEERS);
+                new Renumbering(number -> number + offset, firstId + PEERS * PEERS).problem(problem(peer, envelope));
         Decision decision = Decision.of(policy, problem).renumbered(id -> {
             if (id < offset || id >= offset + PEERS) {
                 throw new InvalidProgramException("the policy used " + id
@@ -163,7 +164,7 @@ final class LetterCheck {
                 .withFacts(facts(peer))
                 .withCall(new Call(PEERS, allowance, timers.room(peer, nowMicros), envelope));
         if (envelope != null) {
-            return ProblemBuilder.brief(
+            return BriefProblems.talking(
                     peer,
                     degree,
                     PathAlgebra.ADDITIVE,
@@ -180,13 +181,19 @@ final class LetterCheck {
                 overlay.add(other, to, cost(other, to));
             }
         }
-        return new ProblemBuilder(
-                        peer,
-                        degree,
-                        PathAlgebra.ADDITIVE,
-                        IntStream.range(0, present).toArray())
-                .costs(overlay, costs)
-                .build(current, random.nextLong(), observed);
+        int[] members = IntStream.range(0, present).toArray();
+        return new WiringProblem(
+                peer,
+                degree,
+                PathAlgebra.ADDITIVE,
+                overlay,
+                costs,
+                members,
+                null,
+                null,
+                current,
+                random.nextLong(),
+                observed);
     }
 
     private LinkFacts facts(int peer) {

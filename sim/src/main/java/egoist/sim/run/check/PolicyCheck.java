@@ -5,13 +5,13 @@ import egoist.program.CheckedPolicy;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.BriefProblems;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.LandmarkDistances;
 import egoist.protocol.policy.LinkFacts;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Observations;
-import egoist.protocol.policy.ProblemBuilder;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -96,13 +96,26 @@ public final class PolicyCheck {
         screen(policy, problem, first, memory);
         Wiring second = memory.equals(Memory.NONE) && !PolicyInputs.choosesFirstLinks(policy)
                 ? first
-                : policy.choose(
-                        new ProblemBuilder(problem.self(), problem.degree(), problem.algebra(), problem.members())
-                                .costs(problem.overlay(), problem.linkCosts())
-                                .build(first, problem.seed() + 1, memory));
+                : policy.choose(later(problem, 1, first, memory));
         decideBeforeReports(policy, problem);
         decideAfterCrash(policy, problem, first, memory); // last, so that no other failure is blamed on the crash
         return second;
+    }
+
+    /** Returns the problem of a later decision, in which all members are candidates of equal weight. */
+    private static WiringProblem later(WiringProblem problem, int decisions, Wiring current, Memory memory) {
+        return new WiringProblem(
+                problem.self(),
+                problem.degree(),
+                problem.algebra(),
+                problem.overlay(),
+                problem.linkCosts(),
+                problem.members(),
+                null,
+                null,
+                current,
+                problem.seed() + decisions,
+                memory);
     }
 
     /** Asks for the first links of a run, when no landmark is known and no other member has reported its uptime. */
@@ -118,9 +131,8 @@ public final class PolicyCheck {
                 .withFacts(new LinkFacts(0, 0, new LinkFacts.Partner[0], members))
                 .withLandmarks(LandmarkDistances.NONE);
         try {
-            policy.choose(new ProblemBuilder(problem.self(), problem.degree(), problem.algebra(), problem.members())
-                    .costs(new Overlay(problem.overlay().peers(), 1), problem.linkCosts())
-                    .build(Wiring.EMPTY, problem.seed() + 3, observed));
+            Overlay noLinks = new Overlay(problem.overlay().peers(), 1);
+            policy.choose(later(problem.withCosts(noLinks, problem.linkCosts()), 3, Wiring.EMPTY, observed));
         } catch (InvalidProgramException e) {
             throw new InvalidProgramException("before any landmark or uptime is known, " + e.getMessage());
         }
@@ -135,9 +147,7 @@ public final class PolicyCheck {
         int[] costs = problem.linkCosts().clone();
         costs[crashed] = PathAlgebra.NO_LINK;
         try {
-            policy.choose(new ProblemBuilder(problem.self(), problem.degree(), problem.algebra(), problem.members())
-                    .costs(problem.overlay(), costs)
-                    .build(current, problem.seed() + 2, memory));
+            policy.choose(later(problem.withCosts(problem.overlay(), costs), 2, current, memory));
         } catch (InvalidProgramException e) {
             throw new InvalidProgramException("after the crash of neighbour " + crashed + ", " + e.getMessage());
         }
@@ -153,7 +163,7 @@ public final class PolicyCheck {
                     .mapToObj(at -> new LinkFacts.Partner(others[at], at % 2 == 1, problem.linkCosts()[others[at]], 0))
                     .toArray(LinkFacts.Partner[]::new);
             LinkFacts facts = new LinkFacts(0, (int) (problem.seed() & 1), partners, null);
-            WiringProblem request = ProblemBuilder.request(
+            WiringProblem request = BriefProblems.request(
                     problem.self(), problem.degree(), problem.algebra(), facts, current, problem.seed(), memory);
             rule.close(request, others[0]);
             if (policy.reads(problem.degree()).has(Reads.Input.REVIEW)) {
@@ -222,9 +232,8 @@ public final class PolicyCheck {
 
     private static WiringProblem problem(int peer, int degree, Overlay overlay, int[] costs, Wiring current, int seed) {
         int[] members = IntStream.range(0, costs.length).toArray();
-        return new ProblemBuilder(peer, degree, PathAlgebra.ADDITIVE, members)
-                .costs(overlay, costs)
-                .build(current, seed, Memory.NONE);
+        return new WiringProblem(
+                peer, degree, PathAlgebra.ADDITIVE, overlay, costs, members, null, null, current, seed);
     }
 
     private static void link(Overlay overlay, int peer, Wiring wiring, int[] costs) {
@@ -299,8 +308,7 @@ public final class PolicyCheck {
         }
         PathAlgebra algebra = random.nextBoolean() ? PathAlgebra.ADDITIVE : PathAlgebra.BOTTLENECK;
         int degree = policy.degree(1 + random.nextInt(6), members.length);
-        return new ProblemBuilder(self, degree, algebra, members)
-                .costs(overlay, costs)
-                .build(Wiring.EMPTY, random.nextLong(), Memory.NONE);
+        return new WiringProblem(
+                self, degree, algebra, overlay, costs, members, null, null, Wiring.EMPTY, random.nextLong());
     }
 }
