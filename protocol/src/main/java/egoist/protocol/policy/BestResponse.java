@@ -22,8 +22,11 @@ import java.util.stream.IntStream;
  *
  * <p>The policy can be given a threshold, such as 10 %. The peer then changes its links only if that lowers its cost by
  * more than the threshold (section 4.3 of the same paper).
+ *
+ * <p>{@link #choose} is the whole policy. The interfaces besides {@link WiringPolicy} are internal: they tell the
+ * simulator and the node which work they may skip, and that the policy wants a path to every peer.
  */
-public final class BestResponse implements PolicyHooks, PolicyHints, CompactReader, SeeksAllPaths {
+public final class BestResponse implements WiringPolicy, PolicyHooks, PolicyHints, CompactReader, SeeksAllPaths {
     private static final int[] NONE = {};
 
     private final SearchRule rule;
