@@ -6,6 +6,7 @@ import egoist.protocol.parameter.RefusalException;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.builtin.BuiltInPolicies;
 import egoist.protocol.policy.preference.Preference;
 import egoist.protocol.policy.runtime.Budgeted;
 import egoist.protocol.policy.runtime.RemovedMethods;
@@ -73,7 +74,7 @@ public record PeerRecipe(
      */
     public PeerConfig config() {
         WiringPolicy wiring =
-                own == null ? WiringPolicies.registry().get(policy).create(policyParameters) : own;
+                own == null ? BuiltInPolicies.registry().get(policy).create(policyParameters) : own;
         RemovedMethods.check(wiring);
         boolean countTwo = wiring.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
         Parameters keys = new Parameters(PeerConfig.parameters(), protocol);

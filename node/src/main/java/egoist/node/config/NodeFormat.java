@@ -12,8 +12,8 @@ import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.Metrics;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
-import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.builtin.BuiltInPolicies;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class NodeFormat {
      */
     public static final Map<String, String> OWN_DEFAULTS = PeerConfig.nodeDefaults();
 
-    static final Registry<WiringPolicy> POLICIES = WiringPolicies.registry();
+    static final Registry<WiringPolicy> POLICIES = BuiltInPolicies.registry();
     static final Registry<Metric> METRICS = Metrics.registry();
 
     /** The default port of the HTTP API. */

@@ -14,7 +14,7 @@ import egoist.node.identity.DeploymentStore;
 import egoist.node.identity.LinkSettings;
 import egoist.node.identity.PolicyEntry;
 import egoist.protocol.PeerRecipe;
-import egoist.protocol.policy.WiringPolicies;
+import egoist.protocol.policy.builtin.BuiltInPolicies;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -106,7 +106,7 @@ public final class DeployedConfig {
     private static NodeConfig read(Deployment deployment, boolean withPolicy, PeerRecipe own) {
         LinkSettings links = deployment.links();
         if (withPolicy
-                && !WiringPolicies.registry().names().contains(links.policy().name())) {
+                && !BuiltInPolicies.registry().names().contains(links.policy().name())) {
             throw new IllegalArgumentException(
                     "this version has no built-in policy " + links.policy().yaml());
         }

@@ -12,7 +12,7 @@ import egoist.node.identity.LinkSettings;
 import egoist.node.wire.DeployedLinks;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
-import egoist.protocol.policy.WiringPolicies;
+import egoist.protocol.policy.builtin.BuiltInPolicies;
 import egoist.protocol.policy.runtime.HiddenMembers;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +70,7 @@ public final class DeploymentPlan {
     private Map<String, String> commonest() {
         return running.stream()
                 .filter(member -> member.has("policyEntry")
-                        && WiringPolicies.registry()
+                        && BuiltInPolicies.registry()
                                 .names()
                                 .contains(member.path("policy").asString()))
                 .map(member -> Map.of(

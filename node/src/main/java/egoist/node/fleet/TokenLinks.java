@@ -14,7 +14,7 @@ import egoist.protocol.PeerRecipe;
 import egoist.protocol.metric.Metrics;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
-import egoist.protocol.policy.WiringPolicies;
+import egoist.protocol.policy.builtin.BuiltInPolicies;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -168,7 +168,7 @@ public record TokenLinks(boolean bothWays, Map<String, String> values) {
             case "k" -> value.matches("[0-9]{1,2}");
             case "metric" -> Metrics.find(value) != null;
             case "policy" ->
-                WiringPolicies.registry().entries().stream()
+                BuiltInPolicies.registry().entries().stream()
                         .anyMatch(entry -> entry.name().equals(policy().name())
                                 && isValid(entry.parameters(), policy().options()));
             default ->

@@ -5,8 +5,8 @@ import egoist.program.NodePrograms;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
-import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.builtin.BuiltInPolicies;
 import egoist.protocol.policy.published.PublishedPolicies;
 import egoist.protocol.policy.runtime.EntryLimits;
 import java.math.BigDecimal;
@@ -72,7 +72,7 @@ public record PolicyEntry(String name, Map<String, Object> options) {
      * to it, the result states that option. A partial view has no ring, and there the simulator has a node's default.
      */
     public PolicyEntry canonical(boolean partialView) {
-        Registry<WiringPolicy> builtIn = WiringPolicies.registry();
+        Registry<WiringPolicy> builtIn = BuiltInPolicies.registry();
         if (!builtIn.names().contains(name)) {
             return this;
         }

@@ -10,9 +10,9 @@ import egoist.protocol.Timer;
 import egoist.protocol.message.Message;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Arrivals;
-import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.builtin.BuiltInPolicies;
 import egoist.protocol.policy.runtime.Decision;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -256,9 +256,9 @@ public final class Replay {
     private PeerRecipe recipe(Map<String, String> header, OwnPolicy.Opener own) {
         String policy = required(header, "policy");
         Map<String, String> parameters = under(header, "policy.");
-        boolean known = WiringPolicies.registry().names().contains(policy);
+        boolean known = BuiltInPolicies.registry().names().contains(policy);
         WiringPolicy made = known
-                ? WiringPolicies.registry().get(policy).create(parameters)
+                ? BuiltInPolicies.registry().get(policy).create(parameters)
                 : (WiringPolicy)
                         own.open(OwnPolicy.read(policy, header)).entry().create(parameters);
         return new PeerRecipe(

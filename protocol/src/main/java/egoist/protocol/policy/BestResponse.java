@@ -1,5 +1,6 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.ShortestPaths;
@@ -103,8 +104,13 @@ public final class BestResponse implements WiringPolicy, PolicyHooks, PolicyHint
         return new BestResponse().using(() -> SwapSearch.plain(paths.get()));
     }
 
-    /** Returns this policy with another implementation of the search, of which each thread gets an instance. */
-    BestResponse using(Supplier<SwapSearch> searches) {
+    /**
+     * Returns this policy with another implementation of the search, of which each thread gets an instance.
+     *
+     * @hidden
+     */
+    @Internal
+    public BestResponse using(Supplier<SwapSearch> searches) {
         return new BestResponse(rule, ThreadLocal.withInitial(searches), use);
     }
 

@@ -26,7 +26,7 @@ public final class FullMesh implements WiringPolicy, PolicyHints {
     /**
      * @param mostRelays maximum number of relays on a path, 0 or more
      */
-    FullMesh(int mostRelays) {
+    public FullMesh(int mostRelays) {
         this.mostRelays = mostRelays;
     }
 

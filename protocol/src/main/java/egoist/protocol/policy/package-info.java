@@ -37,6 +37,7 @@
  *   <li>{@code search} has the local search of best response, and {@code bestresponse} has variants of that policy.
  *       {@code bounded} has a variant for very large overlays.
  *   <li>{@code published} has the policies of other systems and papers, for comparison.
+ *   <li>{@code builtin} registers all policies. {@code WiringPolicies} only passes that registry on to users.
  *   <li>{@code runtime} has the code with which the simulator and the node call a policy and enforce its limits.
  *   <li>{@code preference} defines how important each destination is to a peer.
  * </ul>

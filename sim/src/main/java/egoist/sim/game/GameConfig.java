@@ -4,8 +4,8 @@ import egoist.protocol.parameter.ConflictException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.PolicyHints;
-import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.builtin.BuiltInPolicies;
 import egoist.protocol.policy.runtime.RingSetting;
 import egoist.sim.group.MixedPolicy;
 import java.util.List;
@@ -156,7 +156,7 @@ public record GameConfig(
     }
 
     private static List<String> starts() {
-        return Stream.concat(Stream.of(RANDOM, JOINS, SAMPLED), WiringPolicies.registry().names().stream())
+        return Stream.concat(Stream.of(RANDOM, JOINS, SAMPLED), BuiltInPolicies.registry().names().stream())
                 .toList();
     }
 
@@ -172,7 +172,7 @@ public record GameConfig(
     @Nullable
     WiringPolicy predecessor(WiringPolicy next) {
         String name = predecessorName(MixedPolicy.parts(next));
-        return name.isEmpty() ? null : WiringPolicies.registry().get(name).create(Map.of());
+        return name.isEmpty() ? null : BuiltInPolicies.registry().get(name).create(Map.of());
     }
 
     /** Returns the name of the policy whose game provides the initial links for the given policies; empty if none does. */

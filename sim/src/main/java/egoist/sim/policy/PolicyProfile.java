@@ -2,8 +2,8 @@ package egoist.sim.policy;
 
 import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.Reads;
-import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.builtin.BuiltInPolicies;
 import egoist.protocol.policy.runtime.DeclaredPolicy;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -110,7 +110,7 @@ public record PolicyProfile(
         PublishedProfiles.all()
                 .forEach(each ->
                         profiles.put(each.name, each.has(Trait.OTHER_SYSTEM).build()));
-        WiringPolicies.registry()
+        BuiltInPolicies.registry()
                 .entries()
                 .forEach(entry -> profiles.computeIfAbsent(entry.name(), name -> derived(entry)));
         return Map.copyOf(profiles);

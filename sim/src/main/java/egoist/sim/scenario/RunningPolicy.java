@@ -1,8 +1,8 @@
 package egoist.sim.scenario;
 
 import egoist.config.Selection;
-import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.builtin.BuiltInPolicies;
 import egoist.sim.scenario.file.MemberFile;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ public record RunningPolicy(Scenario.Chosen<WiringPolicy> entry, int degree) {
         Selection selection = new Selection(
                 running.name(), running.name() + (taken ? "-running" : ""), new TreeMap<>(running.options()));
         try {
-            return Optional.of(new Scenario.Chosen<>(selection, selection.create(WiringPolicies.registry())));
+            return Optional.of(new Scenario.Chosen<>(selection, selection.create(BuiltInPolicies.registry())));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

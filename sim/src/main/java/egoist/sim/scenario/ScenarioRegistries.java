@@ -4,8 +4,8 @@ import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.Metrics;
 import egoist.protocol.parameter.Registry;
-import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.builtin.BuiltInPolicies;
 import egoist.protocol.policy.preference.Preference;
 import egoist.protocol.policy.preference.Preferences;
 import egoist.protocol.policy.runtime.EntryLimits;
@@ -58,7 +58,7 @@ public record ScenarioRegistries(
     public static ScenarioRegistries standard(DataSets sets) {
         return new ScenarioRegistries(
                 EntryLimits.addTo(EclipseAttacker.addTo(
-                        BestChanges.addTo(Baselines.addTo(FixedWirings.besides(WiringPolicies.registry()))))),
+                        BestChanges.addTo(Baselines.addTo(FixedWirings.besides(BuiltInPolicies.registry()))))),
                 Metrics.registry(),
                 Stakes.addTo(Preferences.registry(WeightRows::of)),
                 LatencyModels.registry(sets),

@@ -9,8 +9,8 @@ import egoist.config.Shape;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.RefusalException;
 import egoist.protocol.parameter.Registry;
-import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.builtin.BuiltInPolicies;
 import egoist.protocol.policy.runtime.FixedLinks;
 import egoist.sim.changes.BestChanges;
 import egoist.sim.changes.LinkedDelays;
@@ -55,7 +55,7 @@ final class StartKey {
 
     private static Registry<Start> registry() {
         Registry.Entry<WiringPolicy> wirings =
-                FixedWirings.besides(WiringPolicies.registry()).get(WIRINGS);
+                FixedWirings.besides(BuiltInPolicies.registry()).get(WIRINGS);
         List<Parameter> parameters = wirings.parameters().stream()
                 .map(parameter -> switch (parameter.name()) {
                     case "any-degree" -> parameter.withDefault(true);

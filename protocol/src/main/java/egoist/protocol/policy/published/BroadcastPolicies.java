@@ -1,14 +1,13 @@
 package egoist.protocol.policy.published;
 
 import egoist.protocol.parameter.Registry;
-import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.List;
 
 /**
  * Registers the neighbour selection policies for overlays in which every peer sends a large file to all others:
  * {@code max-min-broadcast}, {@code max-sum-broadcast} and {@code widest-of-random}. It adds each name, with a
- * description and a factory, to the registry in {@link WiringPolicies}, so that users can select the policy in a
+ * description and a factory, to the registry in {@code BuiltInPolicies}, so that users can select the policy in a
  * configuration file.
  */
 public final class BroadcastPolicies {

@@ -4,7 +4,6 @@ import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.TwoWayLinks;
-import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.runtime.Budgeted;
 import egoist.protocol.policy.runtime.CountedHops;
@@ -15,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * Registers the neighbour selection policies that model other systems, such as Bitcoin, GossipSub and Perigee, so that
  * users can compare them with Egoist's own policy. For each policy, it adds the name that users write in configuration
- * files, a description, the parameters and a factory to the registry in {@link WiringPolicies}.
+ * files, a description, the parameters and a factory to the registry in {@code BuiltInPolicies}.
  */
 public final class PublishedPolicies {
     /**

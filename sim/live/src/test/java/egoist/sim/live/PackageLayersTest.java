@@ -24,8 +24,9 @@ import org.junit.jupiter.api.Test;
  * <p>Two packages are exceptions, because they hold classes of several layers whose names must not change:
  *
  * <ul>
- *   <li>{@code egoist.protocol.policy} holds the interface of policies, which its subpackages use. It also holds {@code
- *       BestResponse} and {@code WiringPolicies}, which use those subpackages.
+ *   <li>{@code egoist.protocol.policy} holds the interface of policies, which its subpackages use. It also holds two
+ *       supported types that use one subpackage each. {@code BestResponse} uses {@code search}. {@code WiringPolicies}
+ *       passes the registry of {@code builtin} on to users, and no class of the core uses it.
  *   <li>{@code egoist.node} holds settings such as {@code Endpoint} and {@code NodeSettings}, which its subpackages
  *       use. It also holds {@code Node} and {@code NodeCli}, which use those subpackages. {@code LinkRules} and the
  *       package {@code view} refer to each other.
@@ -52,10 +53,10 @@ class PackageLayersTest {
         protocol.policy.search protocol.forwarding.dissemination
         protocol.policy.BestResponse protocol.policy.runtime
         protocol.policy.bestresponse protocol.policy.bounded protocol.policy.published
-        protocol.policy.WiringPolicies
+        protocol.policy.builtin
         protocol
         protocol.fullview protocol.partialview
-        protocol.members
+        protocol.members protocol.policy.WiringPolicies
 
         common: protocol
         io

@@ -4,8 +4,8 @@ import egoist.config.Selection;
 import egoist.protocol.policy.BlockScoring;
 import egoist.protocol.policy.LandmarkRule;
 import egoist.protocol.policy.PolicyHints;
-import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.builtin.BuiltInPolicies;
 import egoist.protocol.policy.runtime.PolicyDecorator;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Simulation;
@@ -162,7 +162,7 @@ final class LargeGameModel {
 
     private static List<GroupShare> replaced(List<GroupShare> shares, String name) {
         Selection selection = new Selection(name, name, Map.of());
-        Group.Policy policy = new Group.Policy(selection, selection.create(WiringPolicies.registry()));
+        Group.Policy policy = new Group.Policy(selection, selection.create(BuiltInPolicies.registry()));
         return shares.stream()
                 .map(each -> new GroupShare(each.group(), policy, each.degree(), each.share()))
                 .toList();
