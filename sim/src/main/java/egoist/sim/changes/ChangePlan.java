@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the search of the policy {@link BestChanges} for one simulation, and keeps its result: the list of changes, and
+ * Runs the search of {@link BestChanges} for one simulation, and keeps its result: the list of changes, and
  * the links that each peer has to open for them. The simulation then begins with the unchanged links, and all peers
  * adopt the new ones in its first epoch. The result is therefore measured and drawn like that of any other policy.
  */
@@ -43,12 +43,13 @@ public final class ChangePlan {
     private final List<LinkChange> changes = new ArrayList<>();
 
     /**
-     * @param policy a {@link BestChanges} with any limits and groups
+     * @param policy an {@link AwaitingPlan} with any limits and groups
      * @param network knows the peers' names, and their rows in the network's data
      */
     public ChangePlan(WiringPolicy policy, StartLinks start, CostTable costs, PeerResolver network) {
         this.policy = policy;
-        this.settings = Objects.requireNonNull(BestChanges.of(PolicyHooks.forPeer(policy, 0)));
+        this.settings = Objects.requireNonNull(AwaitingPlan.of(PolicyHooks.forPeer(policy, 0)))
+                .planner();
         this.costs = costs;
         this.network = network;
         this.peers = IntStream.range(0, costs.peers()).toArray();

@@ -13,9 +13,9 @@ import java.util.Map;
  * The policy under which each peer replaces its first links with those of a {@link ChangePlan}. It has no limits,
  * because the plan has obeyed them, and the game would otherwise close links of a start that exceeds them.
  *
- * @param planner says in which directions each peer's links are used, and which peers accept links
+ * @param awaiting says in which directions each peer's links are used, and which peers accept links
  */
-record PlannedLinks(WiringPolicy planner, Map<Integer, Wiring> first, List<Wiring> last)
+record PlannedLinks(WiringPolicy awaiting, Map<Integer, Wiring> first, List<Wiring> last)
         implements PolicyHooks, PolicyHints {
 
     @Override
@@ -31,17 +31,17 @@ record PlannedLinks(WiringPolicy planner, Map<Integer, Wiring> first, List<Wirin
 
     @Override
     public WiringPolicy forPeer(int peer) {
-        return new PlannedLinks(PolicyHooks.forPeer(planner, peer), first, last);
+        return new PlannedLinks(PolicyHooks.forPeer(awaiting, peer), first, last);
     }
 
     @Override
     public boolean acceptsLinks(int peer) {
-        return PolicyHooks.acceptsLinks(planner, peer);
+        return PolicyHooks.acceptsLinks(awaiting, peer);
     }
 
     @Override
     public LinkUse linkUse() {
-        return planner.linkUse();
+        return awaiting.linkUse();
     }
 
     @Override

@@ -87,7 +87,7 @@ public final class StartComparison {
             int peer = opened.getKey();
             boolean bothWays = PolicyHooks.forPeer(policy, peer).linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
             int surplus =
-                    FixedLinks.of(policy, peer) == null && BestChanges.of(PolicyHooks.forPeer(policy, peer)) == null
+                    FixedLinks.of(policy, peer) == null && AwaitingPlan.of(PolicyHooks.forPeer(policy, peer)) == null
                             ? opened.getValue().size() - policy.degree(degree, after.peers(), peer)
                             : 0;
             // A peer that has not chosen yet still has its surplus, and the other end may have opened a link again.

@@ -8,10 +8,10 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.runtime.HiddenMembers;
 import egoist.protocol.policy.runtime.InLinkLimit;
 import egoist.protocol.policy.runtime.PolicyDecorator;
-import egoist.sim.changes.BestChanges;
 import egoist.sim.input.DataException;
 import egoist.sim.policy.Knowledge;
 import egoist.sim.policy.PolicyProfile;
+import egoist.sim.scenario.ChangePolicies;
 import egoist.sim.scenario.PresentOverlay;
 import egoist.sim.scenario.RunningPolicy;
 import egoist.sim.scenario.Scenario;
@@ -85,7 +85,7 @@ public final class DeployFacts {
         facts.put("unmeasured", overlay.unmeasured());
         List<Map<String, Object>> rows = new ArrayList<>();
         for (Scenario.Chosen<WiringPolicy> entry : scenario.policies()) {
-            boolean isPolicy = !entry.label().equals(PresentOverlay.TODAY) && BestChanges.of(entry.made()) == null;
+            boolean isPolicy = !entry.label().equals(PresentOverlay.TODAY) && !ChangePolicies.plansChanges(entry);
             for (int k : isPolicy ? scenario.degrees() : List.<Integer>of()) {
                 rows.add(new TreeMap<>(Map.of(
                         "policy", entry.label(),

@@ -5,7 +5,6 @@ import egoist.protocol.metric.Metric;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.runtime.PolicyDecorator;
-import egoist.sim.changes.BestChanges;
 import egoist.sim.changes.ChangePlan;
 import egoist.sim.game.EpochSample;
 import egoist.sim.game.GameResult;
@@ -29,6 +28,7 @@ import egoist.sim.policy.PolicyProfile;
 import egoist.sim.policy.StartLinks;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.RunSamples;
+import egoist.sim.scenario.ChangePolicies;
 import egoist.sim.scenario.Scenario;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -239,7 +239,7 @@ final class GameRun {
                 // A policy with a fixed list of links has no links for peers that join later, so it cannot be used for
                 // them.
                 .filter(choice -> !(PolicyDecorator.unwrap(choice.made()) instanceof LinksFromFile))
-                .filter(choice -> BestChanges.of(choice.made()) == null)
+                .filter(choice -> !ChangePolicies.plansChanges(choice))
                 .forEach(choice -> policies.put(choice.label(), choice.made()));
         return study.measure(policies, atMicros);
     }

@@ -3,7 +3,7 @@ package egoist.sim.experiment;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.preference.Preference;
 import egoist.protocol.policy.runtime.PolicyDecorator;
-import egoist.sim.changes.BestChanges;
+import egoist.sim.changes.AwaitingPlan;
 import egoist.sim.group.Group;
 import egoist.sim.network.NodePreference;
 import egoist.sim.network.model.Stakes;
@@ -64,9 +64,9 @@ final class PlacedWirings {
             int degree,
             Predicate<Group> follows,
             Supplier<NetworkCache.Shared> where) {
-        BestChanges changes = BestChanges.of(choice.made());
-        if (changes != null) {
-            BestChanges placed = changes.in(request(simulation, degree, group -> true, where.get()));
+        AwaitingPlan awaiting = AwaitingPlan.of(choice.made());
+        if (awaiting != null) {
+            AwaitingPlan placed = awaiting.in(request(simulation, degree, group -> true, where.get()));
             return new Scenario.Chosen<>(choice.selection(), PolicyDecorator.mapInner(choice.made(), any -> placed));
         }
         if (!(PolicyDecorator.unwrap(choice.made()) instanceof LinksFromFile wirings)) {

@@ -4,7 +4,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.PolicyHooks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.runtime.FixedLinks;
-import egoist.sim.changes.BestChanges;
+import egoist.sim.changes.AwaitingPlan;
 import egoist.sim.changes.ChangePlan;
 import egoist.sim.changes.StartComparison;
 import egoist.sim.group.MixedPolicy;
@@ -40,9 +40,9 @@ final class SimulationStart {
     /** Returns the links from which the simulation's policy starts, or null if the scenario names none. */
     static @Nullable StartLinks of(Scenario scenario, Simulation simulation, NetworkCache.Shared shared) {
         WiringPolicy policy = policy(scenario, simulation);
-        BestChanges changes = BestChanges.of(MixedPolicy.parts(policy).get(0));
-        if (changes != null) {
-            return new StartLinks(Objects.requireNonNull(changes.file()), policy, costs(scenario, simulation, shared));
+        AwaitingPlan awaiting = AwaitingPlan.of(MixedPolicy.parts(policy).get(0));
+        if (awaiting != null) {
+            return new StartLinks(Objects.requireNonNull(awaiting.file()), policy, costs(scenario, simulation, shared));
         }
         UntouchedLinks today = UntouchedLinks.of(policy);
         if (today != null && simulation.label().equals(PresentOverlay.TODAY)) {
@@ -66,7 +66,7 @@ final class SimulationStart {
     }
 
     private static boolean plansChanges(WiringPolicy policy) {
-        return BestChanges.of(PolicyHooks.forPeer(policy, 0)) != null;
+        return AwaitingPlan.of(PolicyHooks.forPeer(policy, 0)) != null;
     }
 
     /** Returns the resolver that knows the file's names of the peers, also if they were assigned at random. */

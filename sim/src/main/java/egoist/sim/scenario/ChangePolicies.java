@@ -6,6 +6,8 @@ import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.config.Selection;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.runtime.PolicyDecorator;
+import egoist.sim.changes.AwaitingPlan;
 import egoist.sim.changes.BestChanges;
 import egoist.sim.data.format.PlacesFormat;
 import egoist.sim.network.PeerResolver;
@@ -14,19 +16,26 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Gives each entry of the policy {@link BestChanges} the links that it is to improve, and refuses a scenario that has
- * none. They are those of the key {@code start}, or else of the row {@code today}.
+ * Gives each entry of the planner {@link BestChanges} the links that it is to improve, and refuses a scenario that has
+ * none. They are those of the key {@code start}, or else of the row {@code today}. Other classes ask here whether an
+ * entry of {@code policies} is such a planner.
  */
-final class ChangePolicies {
+public final class ChangePolicies {
 
     private ChangePolicies() {}
 
-    static boolean plansChanges(Scenario.Chosen<WiringPolicy> policy) {
-        return BestChanges.of(policy.made()) != null;
+    /** Returns the planner that an entry names, or nothing if its peers choose their own links. */
+    public static Optional<BestChanges> planner(Scenario.Chosen<WiringPolicy> entry) {
+        return Optional.ofNullable(AwaitingPlan.of(entry.made())).map(AwaitingPlan::planner);
+    }
+
+    public static boolean plansChanges(Scenario.Chosen<WiringPolicy> entry) {
+        return planner(entry).isPresent();
     }
 
     /**
@@ -44,7 +53,8 @@ final class ChangePolicies {
                 values.putAll(source);
                 policies.add(new Scenario.Chosen<>(
                         new Selection(policy.name(), policy.label(), values),
-                        BestChanges.improving(policy.made(), file, estimated)));
+                        PolicyDecorator.mapInner(
+                                policy.made(), inner -> ((AwaitingPlan) inner).improving(file, estimated))));
             } else {
                 policies.add(policy);
             }
@@ -53,8 +63,8 @@ final class ChangePolicies {
     }
 
     private static boolean lacksLinks(Scenario.Chosen<WiringPolicy> policy) {
-        BestChanges changes = BestChanges.of(policy.made());
-        return changes != null && changes.file() == null;
+        AwaitingPlan awaiting = AwaitingPlan.of(policy.made());
+        return awaiting != null && awaiting.file() == null;
     }
 
     /** Returns the errors of a scenario that has been given all the links that it names. */

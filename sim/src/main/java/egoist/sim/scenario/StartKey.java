@@ -12,7 +12,7 @@ import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.builtin.BuiltInPolicies;
 import egoist.protocol.policy.runtime.FixedLinks;
-import egoist.sim.changes.BestChanges;
+import egoist.sim.changes.AwaitingPlan;
 import egoist.sim.changes.LinkedDelays;
 import egoist.sim.group.Group;
 import egoist.sim.input.NumberMeaning;
@@ -104,7 +104,7 @@ final class StartKey {
         if (start == null
                 || Stream.concat(scenario.policies().stream().map(Scenario.Chosen::made), ofGroups)
                         .noneMatch(policy ->
-                                policy.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS || BestChanges.of(policy) != null)
+                                policy.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS || AwaitingPlan.of(policy) != null)
                 || !start.file().lacksDirection()) {
             return List.of();
         }

@@ -1,13 +1,13 @@
 package egoist.sim.experiment.estimate;
 
 import egoist.protocol.metric.Metric;
-import egoist.sim.changes.BestChanges;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Simulation;
 import egoist.sim.measure.CostTable;
 import egoist.sim.network.NetworkInstance;
 import egoist.sim.network.TrueCosts;
 import egoist.sim.random.SeedStreams;
+import egoist.sim.scenario.ChangePolicies;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
@@ -150,9 +150,10 @@ public record MemoryEstimate(long bytes, String biggest) {
         long peers = grid.scenario(simulation).partialViews()
                 ? new PartialViewModel(grid, simulation).bytes()
                 : simulationBytes(simulation.peers(), grid.links(simulation));
-        BestChanges changes = BestChanges.of(
-                grid.scenario(simulation).policies().get(simulation.policy()).made());
-        return peers + (changes == null ? 0 : changes.bytes(simulation.peers())) + MessageModel.bytes(grid, simulation);
+        long plan = ChangePolicies.planner(grid.scenario(simulation).policies().get(simulation.policy()))
+                .map(planner -> planner.bytes(simulation.peers()))
+                .orElse(0L);
+        return peers + plan + MessageModel.bytes(grid, simulation);
     }
 
     /**

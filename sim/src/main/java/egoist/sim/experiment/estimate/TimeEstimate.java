@@ -8,12 +8,14 @@ import egoist.sim.experiment.Simulation;
 import egoist.sim.game.GameProgress;
 import egoist.sim.policy.Knowledge;
 import egoist.sim.policy.PolicyProfile;
+import egoist.sim.scenario.ChangePolicies;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.sweep.Point;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * An estimate of how long a list of simulations will take on one CPU core, so that the user can be told how long to
@@ -262,10 +264,10 @@ public record TimeEstimate(double seconds, int known, long cores) {
         if (scenario.simulated()) {
             return simulationSeconds(grid, simulation, scenario.timing().durationMicros());
         }
-        BestChanges changes =
-                BestChanges.of(scenario.policies().get(simulation.policy()).made());
-        if (changes != null) {
-            return changes.seconds(simulation.peers()) + MessageModel.seconds(grid, simulation);
+        Optional<BestChanges> planner =
+                ChangePolicies.planner(scenario.policies().get(simulation.policy()));
+        if (planner.isPresent()) {
+            return planner.get().seconds(simulation.peers()) + MessageModel.seconds(grid, simulation);
         }
         if (scenario.largeGame(simulation.peers())) {
             return new LargeGameModel(grid, simulation).seconds() + MessageModel.seconds(grid, simulation);

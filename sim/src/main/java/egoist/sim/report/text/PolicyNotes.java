@@ -10,7 +10,6 @@ import egoist.protocol.policy.runtime.InLinkLimit;
 import egoist.protocol.policy.runtime.PolicyInputs;
 import egoist.protocol.policy.runtime.PolicyMessaging;
 import egoist.protocol.policy.runtime.RingSetting;
-import egoist.sim.changes.BestChanges;
 import egoist.sim.group.Group;
 import egoist.sim.group.GroupShare;
 import egoist.sim.network.model.Stakes;
@@ -21,6 +20,7 @@ import egoist.sim.result.ComparisonSettings;
 import egoist.sim.result.Note;
 import egoist.sim.result.NoteKind;
 import egoist.sim.result.Remedy;
+import egoist.sim.scenario.ChangePolicies;
 import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -207,7 +207,7 @@ public final class PolicyNotes {
                         .note("mode game does not use mostInLinks of " + Note.POLICY)
                         .advising("mostLinks limits links in every mode"));
             }
-            if (limit != TwoWayLinks.ANY_LINKS && limit <= k && BestChanges.of(policy.made()) == null) {
+            if (limit != TwoWayLinks.ANY_LINKS && limit <= k && !ChangePolicies.plansChanges(policy)) {
                 notes.add(NoteKind.FULL_PEERS
                         .note(
                                 "at k = ",
