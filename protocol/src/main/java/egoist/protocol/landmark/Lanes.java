@@ -32,16 +32,6 @@ public final class Lanes {
         return ((landmarks - 1) / (PER_WORD * LINE) + 1) * LINE;
     }
 
-    /** Sets a lane of a vector, which must be 0. */
-    public static void put(long[] words, int lane, int value) {
-        words[lane / PER_WORD] |= (long) value << (16 * (lane % PER_WORD));
-    }
-
-    /** Returns the word with the given lanes. */
-    public static long word(int first, int second, int third, int fourth) {
-        return first | (long) second << 16 | (long) third << 32 | (long) fourth << 48;
-    }
-
     /** Returns a word with the same value in all lanes. */
     public static long all(int value) {
         return value * ONES;

@@ -144,11 +144,6 @@ public final class EntryStream extends StreamEnd {
     }
 
     @Override
-    boolean isEntry() {
-        return true;
-    }
-
-    @Override
     void closedWithoutReset(Route route) {
         table.notices().add(request, route);
     }

@@ -122,11 +122,6 @@ public final class ExitStream extends StreamEnd {
     }
 
     @Override
-    boolean isEntry() {
-        return false;
-    }
-
-    @Override
     @Nullable
     Stall stallOfOpening() {
         return progress.silentNanos(overlay.nanos()) > OPENING_NANOS ? Stall.CONNECTING : null;

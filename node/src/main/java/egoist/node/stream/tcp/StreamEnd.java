@@ -120,9 +120,6 @@ public abstract class StreamEnd {
     /** Returns what a stream that has not reached its service is waiting for, or null if the stream is still new. */
     abstract @Nullable Stall stallOfOpening();
 
-    /** Returns whether this is the client's end. */
-    abstract boolean isEntry();
-
     /** Called after {@link #cut} has closed a circuit on that route, so that the other node does not know of the end. */
     void closedWithoutReset(Route route) {}
 

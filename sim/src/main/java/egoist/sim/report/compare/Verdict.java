@@ -63,10 +63,6 @@ public enum Verdict {
     }
 
     /** Explains the verdicts that occur in a table, given a noun for what is compared and the mark of the winner. */
-    public static List<String> legend(Collection<Verdict> verdicts, String noun, double level, String mark) {
-        return legend(verdicts, noun, level, mark, true);
-    }
-
     static List<String> legend(Collection<Verdict> verdicts, String noun, double level, String mark, boolean advises) {
         return verdicts.stream()
                 .filter(verdict -> verdict != NONE)
