@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.sim.cli.Run;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
+import egoist.sim.report.figure.RankedSeries;
 import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +53,7 @@ class EstimatedDelaysTest {
             List<String> rows = Files.readAllLines(Path.of(out, file));
             assertTrue(rows.get(0).endsWith(",estimated_percent") && rows.get(1).endsWith(",25"), file + rows);
         }
-        List<Figure> charts = Figures.ofAllPoints(ResultFolder.open(Path.of(out)));
+        List<Figure> charts = Figures.ofAllPoints(ResultFolder.open(Path.of(out)), RankedSeries.NONE);
         assertFalse(charts.isEmpty());
         for (Figure chart : charts) {
             assertTrue(chart.footnotes().toString().contains("25 % of the present links"), chart.id());

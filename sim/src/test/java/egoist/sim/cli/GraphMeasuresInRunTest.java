@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.cli.ExitCodes;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
+import egoist.sim.report.figure.RankedSeries;
 import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ class GraphMeasuresInRunTest {
         Run compared = Run.egoist("compare", run.toString(), "--against", "k-regular", "--measure", "hops");
         assertTrue(compared.expect(ExitCodes.OK).out().contains("better"), compared.out());
 
-        List<String> drawn = Figures.of(ResultFolder.open(run), point -> true).stream()
+        List<String> drawn = Figures.of(ResultFolder.open(run), RankedSeries.NONE, point -> true).stream()
                 .map(Figure::id)
                 .toList();
         assertTrue(

@@ -10,6 +10,7 @@ import egoist.sim.Programs;
 import egoist.sim.cli.programs.OwnFiles;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
+import egoist.sim.report.figure.RankedSeries;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
 import java.io.IOException;
@@ -191,8 +192,8 @@ class GroupResultsTest {
                 .out();
         assertTrue(story.contains("the policy of its group, adopters, chose"), story);
 
-        Figure first =
-                Figures.ofAllPoints(ResultFolder.open(home.resolve("out"))).get(0);
+        Figure first = Figures.ofAllPoints(ResultFolder.open(home.resolve("out")), RankedSeries.NONE)
+                .get(0);
         assertEquals("share of adopters (%)", first.words().xLabel());
         assertEquals(
                 List.of(

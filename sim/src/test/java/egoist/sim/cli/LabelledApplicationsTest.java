@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.cli.ExitCodes;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
+import egoist.sim.report.figure.RankedSeries;
 import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,9 +61,10 @@ class LabelledApplicationsTest {
         }
         assertEquals(alone.getOrDefault("links-into-group:", -1.0), both.get("b/links-into-group:"));
         assertTrue(both.containsKey("2 MB/reception-p90-ms:group-b") && both.containsKey("links-into-group:"));
-        List<String> charts = Figures.of(ResultFolder.open(folder.resolve("both")), point -> true).stream()
-                .map(Figure::id)
-                .toList();
+        List<String> charts =
+                Figures.of(ResultFolder.open(folder.resolve("both")), RankedSeries.NONE, point -> true).stream()
+                        .map(Figure::id)
+                        .toList();
         assertTrue(charts.containsAll(List.of("propagation", "2 MB/propagation")), charts.toString());
         assertTrue(charts.stream().anyMatch(id -> id.startsWith("2 MB/propagation-p67")), charts.toString());
     }

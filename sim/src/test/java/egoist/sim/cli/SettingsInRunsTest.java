@@ -9,6 +9,7 @@ import egoist.sim.cli.programs.OwnFiles;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
 import egoist.sim.report.figure.PolicyStyle;
+import egoist.sim.report.figure.RankedSeries;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
 import egoist.sim.result.ResultColumn;
@@ -89,7 +90,7 @@ class SettingsInRunsTest {
     }
 
     private Figure figure(String id) {
-        return Figures.of(results, point -> true).stream()
+        return Figures.of(results, RankedSeries.NONE, point -> true).stream()
                 .filter(figure -> figure.id().equals(id))
                 .findFirst()
                 .orElseThrow();
@@ -135,7 +136,7 @@ class SettingsInRunsTest {
                         .lines()
                         .anyMatch(line -> line.contains("propagation-p90-ms") && line.contains(seeds + " of 6 seeds")),
                 run.out());
-        assertTrue(Figures.of(results, point -> true).stream()
+        assertTrue(Figures.of(results, RankedSeries.NONE, point -> true).stream()
                 .noneMatch(figure -> figure.id().startsWith("propagation-p90")));
     }
 
@@ -260,7 +261,7 @@ class SettingsInRunsTest {
     }
 
     private List<String> timeAxes() {
-        return Figures.of(results, point -> true).stream()
+        return Figures.of(results, RankedSeries.NONE, point -> true).stream()
                 .filter(figure -> figure.id().equals("cost-time"))
                 .map(figure -> figure.words().xLabel())
                 .toList();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
+import egoist.sim.report.figure.RankedSeries;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.ResultColumn;
 import java.io.IOException;
@@ -63,7 +64,7 @@ class StartRunsTest {
                 .out();
         assertTrue(out.contains("replaced %"), out);
         assertTrue(out.lines().anyMatch(line -> line.matches("\\W*start .* 0\\.0\\W*")), out);
-        Figure chart = Figures.ofAllPoints(results()).stream()
+        Figure chart = Figures.ofAllPoints(results(), RankedSeries.NONE).stream()
                 .filter(figure -> figure.id().equals("cost-time"))
                 .findFirst()
                 .orElseThrow();

@@ -188,10 +188,10 @@ class ChaosTest {
         boolean first = true;
         for (int peer = 0; peer < simulator.peers(); peer++) {
             if (simulator.present(peer)) {
-                if (simulator.status(peer).announced() != simulator.presentPeers()) {
+                if (simulator.peer(peer).status().announced() != simulator.presentPeers()) {
                     return false;
                 }
-                long its = simulator.status(peer).digest();
+                long its = simulator.peer(peer).status().digest();
                 if (!first && its != digest) {
                     return false;
                 }
@@ -209,9 +209,9 @@ class ChaosTest {
                 text.append(" peer ")
                         .append(peer)
                         .append(" has ")
-                        .append(simulator.status(peer).announced())
+                        .append(simulator.peer(peer).status().announced())
                         .append(" at ")
-                        .append(Long.toHexString(simulator.status(peer).digest()));
+                        .append(Long.toHexString(simulator.peer(peer).status().digest()));
             }
         }
         return text.toString();

@@ -38,14 +38,15 @@ class PatienceTest {
                     3 * SECOND,
                     (now, seen) -> {
                         for (int peer = 0; peer < PEERS; peer++) {
-                            PeerStatus status = seen.status(peer);
-                            int its = status == null ? 1 : status.patience();
+                            int its = seen.present(peer)
+                                    ? seen.peer(peer).status().patience()
+                                    : 1;
                             patient[0] = peer == SLOW ? Math.max(patient[0], its) : patient[0];
                             patient[1] += peer != SLOW && its > 1 ? 1 : 0;
                         }
                     },
                     () -> false);
-            return new Seen(simulator.status(SLOW), patient[0], patient[1], simulator.traceHash());
+            return new Seen(simulator.peer(SLOW).status(), patient[0], patient[1], simulator.traceHash());
         }
     }
 

@@ -49,8 +49,8 @@ class SimulatorTest {
                 assertEquals(DEGREE, overlay.degree(peer));
                 int neighbour = simulator.wiring(peer).neighbour(0);
                 assertEquals(plane.cost(peer, neighbour, 0), overlay.cost(peer, neighbour));
-                assertEquals(PEERS, simulator.status(peer).members().length, "seed " + seed + ", peer " + peer);
-                assertEquals(PEERS, simulator.status(peer).announced(), "seed " + seed + ", peer " + peer);
+                assertEquals(PEERS, simulator.peer(peer).status().members().length, "seed " + seed + ", peer " + peer);
+                assertEquals(PEERS, simulator.peer(peer).status().announced(), "seed " + seed + ", peer " + peer);
             }
             assertTrue(simulator.bits(Message.Kind.ANNOUNCEMENT) > 0);
             assertTrue(simulator.traffic().forwardedBits(Message.Kind.ANNOUNCEMENT)
@@ -137,7 +137,7 @@ class SimulatorTest {
             simulator.run(41 * SECOND);
             assertFalse(simulator.present(6), "its first event is a join");
             assertEquals(PEERS - 3, simulator.presentPeers());
-            assertNull(simulator.status(4));
+            assertNull(simulator.peer(4));
             assertEquals(Wiring.EMPTY, simulator.wiring(5));
             simulator.run(79 * SECOND);
             assertEquals(PEERS - 2, simulator.presentPeers());
@@ -149,7 +149,7 @@ class SimulatorTest {
             simulator.run(140 * SECOND);
             assertEquals(PEERS, simulator.presentPeers());
             for (int peer = 0; peer < PEERS; peer++) {
-                assertEquals(PEERS, simulator.status(peer).announced(), "peer " + peer);
+                assertEquals(PEERS, simulator.peer(peer).status().announced(), "peer " + peer);
             }
         }
     }

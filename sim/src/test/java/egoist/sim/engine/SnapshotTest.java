@@ -372,7 +372,10 @@ class SnapshotTest {
             assertEquals(expected.wiring(peer), copy.wiring(peer), where);
             assertEquals(expected.present(peer), copy.present(peer), where);
             if (expected.present(peer)) {
-                assertEquals(expected.status(peer).counts(), copy.status(peer).counts(), where);
+                assertEquals(
+                        expected.peer(peer).status().counts(),
+                        copy.peer(peer).status().counts(),
+                        where);
             }
         }
     }

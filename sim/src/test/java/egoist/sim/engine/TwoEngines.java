@@ -263,9 +263,8 @@ record TwoEngines(
         StringBuilder text = new StringBuilder();
         text.append("trace ").append(Long.toHexString(simulator.traceHash())).append('\n');
         for (int peer = 0; peer < simulator.peers(); peer++) {
-            PeerStatus status = simulator.status(peer);
-            if (status != null) {
-                append(text, status);
+            if (simulator.peer(peer) != null) {
+                append(text, simulator.peer(peer).status());
                 text.append(" costs");
                 for (int to = 0; to < simulator.peers(); to++) {
                     text.append(' ').append(simulator.life(peer).linkCost(to));

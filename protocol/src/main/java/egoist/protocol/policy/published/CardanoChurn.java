@@ -5,7 +5,6 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BlockScoring;
 import egoist.protocol.policy.Deliveries;
-import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.PolicyHints;
 import egoist.protocol.policy.PolicyHooks;
 import egoist.protocol.policy.Reads;
@@ -38,18 +37,6 @@ public record CardanoChurn(double churn, int blocks, int validationMicros, boole
     /** Each thread's overlay for the costs with validation, which is too large to allocate for each decision. */
     private static final ThreadLocal<Overlay> REUSABLE = ThreadLocal.withInitial(() -> new Overlay(0, 1));
 
-    /**
-     * Scores that the caller has counted. As the memory of a problem, they replace its deliveries.
-     *
-     * @param hot the neighbours, ascending
-     */
-    record Scores(int[] hot, int[] firsts) implements Memory {
-        int of(int peer) {
-            int at = Arrays.binarySearch(hot, peer);
-            return at < 0 ? 0 : firsts[at];
-        }
-    }
-
     @Override
     public int[] sources(int[] members, int @Nullable [] weights, long seed) {
         return Deliveries.draw(members, weighted ? weights : null, blocks, seed);
@@ -80,9 +67,8 @@ public record CardanoChurn(double churn, int blocks, int validationMicros, boole
         if (hot.length < problem.degree()) {
             return next.add(hot).fill().wiring();
         }
-        int[] scores = problem.memory() instanceof Scores counted
-                ? Arrays.stream(hot).map(counted::of).toArray()
-                : problem.observations().firsts() != null ? problem.observed().firsts() : scores(problem);
+        int[] scores =
+                problem.observations().firsts() != null ? problem.observed().firsts() : scores(problem);
         long[] ties = IntStream.range(0, hot.length)
                 .mapToLong(index -> next.random().nextLong())
                 .toArray();

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Observations;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
@@ -89,7 +91,8 @@ class CardanoGovernorTest {
         assertArrayEquals(numbers(scores), cardano.scores(world));
 
         // Another seed would draw other blocks, so the further decisions get the scores that were just confirmed.
-        CardanoChurn.Scores counted = new CardanoChurn.Scores(world.current().toArray(), numbers(scores));
+        Observations counted = Observations.of(Memory.NONE)
+                .withFirsts(new Observations.Firsts(world.current().toArray(), numbers(scores)));
         int[] demotions = new int[hot + 1];
         for (int repeat = 0; repeat < REPEATS; repeat++) {
             Wiring next =

@@ -1,7 +1,6 @@
 package egoist.sim.churn.model;
 
 import egoist.sim.data.DataFile;
-import egoist.sim.data.Selection;
 import egoist.sim.data.Table;
 import egoist.sim.data.format.Records;
 import egoist.sim.input.DataException;
@@ -36,10 +35,6 @@ final class TraceFile {
     private TraceFile() {}
 
     /** @throws DataException if the file is not a valid trace */
-    static SessionTrace read(Path file, Selection selection) {
-        return read(file, TraceSettings.of(selection));
-    }
-
     static SessionTrace read(Path file, TraceSettings settings) {
         DataFile data = Records.open(file, settings.selection());
         SessionTrace archive = settings.describeTable() || Records.isJson(data) ? null : archive(file, data, settings);

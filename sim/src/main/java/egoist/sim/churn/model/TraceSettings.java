@@ -69,10 +69,6 @@ record TraceSettings(
                 .findFirst();
     }
 
-    static TraceSettings of(Selection selection) {
-        return new TraceSettings(selection, null, null, StateWords.of("", "", ""), null, null);
-    }
-
     static TraceSettings of(Parameters parameters) {
         String periods = parameters.choice("periods");
         return new TraceSettings(

@@ -40,11 +40,6 @@ public final class Figures {
      */
     private static final long MAX_POINTS = 200_000;
 
-    /** Returns the charts of results without a ranking. */
-    public static List<Figure> of(ResultFolder folder, Predicate<Point> at) {
-        return of(folder, RankedSeries.NONE, at);
-    }
-
     /**
      * Returns the charts in the order in which reports show them, starting with those of the ranked result.
      *
@@ -52,11 +47,6 @@ public final class Figures {
      */
     public static List<Figure> of(ResultFolder folder, RankedSeries ranked, Predicate<Point> at) {
         return of(folder, ranked, at, Long.MAX_VALUE);
-    }
-
-    /** Returns the charts of results without a ranking, up to a size limit. */
-    public static List<Figure> ofAllPoints(ResultFolder folder) {
-        return ofAllPoints(folder, RankedSeries.NONE);
     }
 
     /**

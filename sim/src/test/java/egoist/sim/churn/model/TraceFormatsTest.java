@@ -29,6 +29,10 @@ class TraceFormatsTest {
     @TempDir
     private Path folder;
 
+    private static SessionTrace readTrace(Path file, Selection selection) {
+        return TraceFile.read(file, new TraceSettings(selection, null, null, StateWords.of("", "", ""), null, null));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "data-forms/failure-trace-archive-cut-60.tab, 60, 520170, 0.95",
@@ -36,7 +40,7 @@ class TraceFormatsTest {
     })
     @Tag("public-data")
     void archivesGiveTheirDocumentedSessions(String file, int nodes, double median, double present) {
-        SessionTrace trace = TraceFile.read(PublicData.path(file), Selection.AUTO);
+        SessionTrace trace = readTrace(PublicData.path(file), Selection.AUTO);
         assertEquals(nodes, trace.nodes().size());
         List<Long> lengths = new ArrayList<>();
         double up = 0;
@@ -64,7 +68,7 @@ class TraceFormatsTest {
     @Test
     void aByteOrderMarkIsNotPartOfTheHeader() {
         SessionTrace trace =
-                TraceFile.read(Path.of("src/test/resources/tables/churn-trace-saved-by-excel.csv"), Selection.AUTO);
+                readTrace(Path.of("src/test/resources/tables/churn-trace-saved-by-excel.csv"), Selection.AUTO);
         assertEquals(6, trace.nodes().size());
         assertArrayEquals(new long[] {500_000_000L}, trace.nodes().get(5).upMicros());
     }
@@ -76,13 +80,13 @@ class TraceFormatsTest {
         "xlsx-dates.xlsx, 43200, 43200"
     })
     void offsetsAndSpreadsheetDatesGiveTheRightSessions(String file, double shortest, double longest) {
-        SessionTrace trace = TraceFile.read(Path.of("src/test/resources/tables", file), Selection.AUTO);
+        SessionTrace trace = readTrace(Path.of("src/test/resources/tables", file), Selection.AUTO);
         assertEquals(shortest, trace.summary().understood().range().minimum());
         assertEquals(longest, trace.summary().understood().range().maximum());
     }
 
     private SessionTrace read(String text) throws IOException {
-        return TraceFile.read(
+        return readTrace(
                 Files.write(folder.resolve("trace.csv"), text.getBytes(StandardCharsets.UTF_8)), Selection.AUTO);
     }
 
@@ -152,13 +156,13 @@ class TraceFormatsTest {
                 message.contains("the column partner may hold nodes too") && message.contains("'name: node'"), message);
         Path file = Files.writeString(folder.resolve("connections.csv"), text);
         Selection named = new Selection(null, null, null, "node", Map.of(), null, null, null, null);
-        assertEquals(3, TraceFile.read(file, named).nodes().size());
+        assertEquals(3, readTrace(file, named).nodes().size());
     }
 
     @Test
     void columnsAndRowsCanBeSelected() throws IOException {
         Path file = Files.writeString(folder.resolve("own.csv"), "net,relay,seen,gone\ntor,a,5,9\ni2p,b,1,2\n");
-        SessionTrace trace = TraceFile.read(
+        SessionTrace trace = readTrace(
                 file, new Selection(null, "seen", "4", "relay", Map.of("net", "tor"), null, null, null, null));
         assertEquals(1, trace.nodes().size());
         assertArrayEquals(new long[] {9_000_000}, trace.nodes().get(0).downMicros());
@@ -231,8 +235,7 @@ class TraceFormatsTest {
     @Test
     void aHeadingMayGiveMinutesOrHours() throws IOException {
         Path file = Files.writeString(folder.resolve("own.csv"), "node,Joined (min),leftHours\na,30,2\n");
-        SessionTrace.Node node = TraceFile.read(
-                        file, new Selection(null, "2", "3", null, Map.of(), null, null, null, null))
+        SessionTrace.Node node = readTrace(file, new Selection(null, "2", "3", null, Map.of(), null, null, null, null))
                 .nodes()
                 .get(0);
         assertArrayEquals(new long[] {1_800_000_000L}, node.upMicros());

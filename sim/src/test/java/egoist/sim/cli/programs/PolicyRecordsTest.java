@@ -12,6 +12,7 @@ import egoist.sim.cli.Run;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
 import egoist.sim.report.figure.PolicyStyle;
+import egoist.sim.report.figure.RankedSeries;
 import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -228,7 +229,7 @@ class PolicyRecordsTest {
         assertEquals(Math.sqrt((24 * 24 - 1) / 12.0), runs.measures("low").get("hops.sd:240"), 1e-7);
         Map<String, PolicyStyle> styles = PolicyStyle.all(new ResultFolder(folder.resolve("out")));
         assertEquals(styles.get("high").color(), styles.get("high, min").color());
-        Figure chart = Figures.ofAllPoints(new ResultFolder(folder.resolve("out"))).stream()
+        Figure chart = Figures.ofAllPoints(new ResultFolder(folder.resolve("out")), RankedSeries.NONE).stream()
                 .filter(figure -> figure.id().equals("measure-hops-time"))
                 .findAny()
                 .orElseThrow();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.sim.cli.Run;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
+import egoist.sim.report.figure.RankedSeries;
 import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ class RecoveryRankingTest {
     }
 
     private Figure chart(String id) {
-        return Figures.ofAllPoints(new ResultFolder(Path.of(results()))).stream()
+        return Figures.ofAllPoints(new ResultFolder(Path.of(results())), RankedSeries.NONE).stream()
                 .filter(figure -> figure.id().equals(id))
                 .findAny()
                 .orElseThrow();

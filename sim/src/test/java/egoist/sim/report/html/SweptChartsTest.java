@@ -7,6 +7,7 @@ import egoist.sim.cli.Run;
 import egoist.sim.report.compare.FolderComparisons;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
+import egoist.sim.report.figure.RankedSeries;
 import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ class SweptChartsTest {
     void aSweptSettingNamedAfterATimeKeepsItsFirstValueOnTheAxis() throws IOException {
         ResultFolder results =
                 run("idle-time: {key: network.load, values: ['{model: constant, load: 100}', constant]}");
-        Figure costs = Figures.ofAllPoints(results).stream()
+        Figure costs = Figures.ofAllPoints(results, RankedSeries.NONE).stream()
                 .filter(figure -> figure.id().equals("cost-idle-time"))
                 .findFirst()
                 .orElseThrow();

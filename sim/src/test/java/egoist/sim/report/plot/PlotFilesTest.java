@@ -13,6 +13,7 @@ import egoist.sim.report.figure.OverlayLinks;
 import egoist.sim.report.figure.PeerPositions;
 import egoist.sim.report.figure.Period;
 import egoist.sim.report.figure.PolicyStyle;
+import egoist.sim.report.figure.RankedSeries;
 import egoist.sim.report.results.ResultFolder;
 import java.awt.Color;
 import java.awt.image.BufferedImage;
@@ -60,7 +61,7 @@ class PlotFilesTest {
                 note -> {});
         Set<String> names =
                 files.stream().map(file -> file.getFileName().toString()).collect(Collectors.toSet());
-        for (Figure figure : Figures.of(run, point -> true)) {
+        for (Figure figure : Figures.of(run, RankedSeries.NONE, point -> true)) {
             String name = PlotSettings.fileName(figure.id(), PlotSettings.of(figure.setting(), "")) + ".png";
             assertTrue(names.contains(name), name + " in " + names);
         }
@@ -95,7 +96,7 @@ class PlotFilesTest {
         Path results = folder.resolve("split");
         assertEquals(0, egoist("run", scenario.toString(), "--out", results.toString()));
         ResultFolder split = ResultFolder.open(results);
-        Figure cost = Figures.of(split, point -> true).stream()
+        Figure cost = Figures.of(split, RankedSeries.NONE, point -> true).stream()
                 .filter(figure -> figure.id().equals("cost-time"))
                 .findFirst()
                 .orElseThrow();
@@ -210,7 +211,7 @@ class PlotFilesTest {
             int color = Color.decode(PolicyStyle.all(run).get(policy).color()).getRGB();
             assertTrue(pixels(costs, color) > 40, "a panel has the curve of " + policy);
         }
-        Figure cost = Figures.of(run, point -> true).get(0);
+        Figure cost = Figures.of(run, RankedSeries.NONE, point -> true).get(0);
         Set<Scale> scales = policies.stream()
                 .map(policy -> new CurveDrawing(cost, Map.of(), policy, List.of()).scale())
                 .collect(Collectors.toSet());
