@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 description: Which policy loses the fewest paths when a random 30 % of the peers crash, or the busiest tenth?
 mode: protocol
 protocol: {defaults: node}

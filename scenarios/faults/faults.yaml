@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: faults
 description: >
   How well does the overlay recover from faults? A fifth of the peers is cut off for four minutes, then one message in five is

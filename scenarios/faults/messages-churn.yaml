@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: messages-churn
 description: >
   Do published messages arrive while peers crash and join, how fast, and at what cost? Sessions last ten minutes on average, and

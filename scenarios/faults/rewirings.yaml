@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: rewirings
 description: >
   How often do peers change links when delays vary with a heavy tail, and what happens if they change only for a gain of at least

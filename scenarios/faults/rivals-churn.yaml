@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: rivals-churn
 description: >
   How do the policies of other overlay systems compare while peers join and leave? Simulates every message and measures path

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: staleness
 description: >
   What does it cost to decide on an outdated view of the overlay? Simulates every join, ping, announcement and link, so that each

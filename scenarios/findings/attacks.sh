@@ -2,11 +2,11 @@
 # The commands behind attacks.md, by section. Run the ones that you need from the top of the repository.
 
 # False announcements
-./egoist sim run scenarios/rivals-cheaters.yaml --set network.latency='{model: matrix, data: planetlab}' --set seeds=15 --only 'misbehaviour.cost-factor=0.1' --out results/rivals-lies
+./egoist sim run scenarios/mixed/rivals-cheaters.yaml --set network.latency='{model: matrix, data: planetlab}' --set seeds=15 --only 'misbehaviour.cost-factor=0.1' --out results/rivals-lies
 
 # Eclipse attacks
-./egoist sim run scenarios/eclipse.yaml --set network.latency='{model: matrix, data: planetlab, apart: 1ms}' --out results/eclipse
+./egoist sim run scenarios/mixed/eclipse.yaml --set network.latency='{model: matrix, data: planetlab, apart: 1ms}' --out results/eclipse
 
 # The limit on links decides
-./egoist sim run scenarios/eclipse-limits.yaml --set network.latency='{model: matrix, data: planetlab, apart: 1ms}' --out results/eclipse-limits
+./egoist sim run scenarios/mixed/eclipse-limits.yaml --set network.latency='{model: matrix, data: planetlab, apart: 1ms}' --out results/eclipse-limits
 ./egoist sim run scenarios/examples/policies/evict.yaml --allow-programs --out results/evict

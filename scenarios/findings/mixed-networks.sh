@@ -9,7 +9,7 @@
 ./egoist sim compare results/adoption-none results/adoption-one-way --group adopters --figure path-cost
 
 # Firewalls
-./egoist sim run scenarios/firewalls.yaml --out results/firewalls
+./egoist sim run scenarios/mixed/firewalls.yaml --out results/firewalls
 
 # Peers behind NAT
 ./egoist sim run scenarios/findings/runs/hidden-planetlab.yaml --out results/hidden

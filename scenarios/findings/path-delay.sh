@@ -6,8 +6,8 @@
 ./egoist sim run scenarios/rivals.yaml --set network.latency='{model: matrix, data: wonderproxy}' --set k=8 --set 'game={epochs: 60, warmup-epochs: 40, measure-epochs: 20}' --out results/rivals-cities
 
 # Does the lead hold as overlays grow?
-./egoist sim run scenarios/sizes.yaml --out results/sizes
-./egoist sim run scenarios/scaling.yaml --set seeds=6 --out results/scaling    # slow
+./egoist sim run scenarios/large/sizes.yaml --out results/sizes
+./egoist sim run scenarios/large/scaling.yaml --set seeds=6 --out results/scaling    # slow
 
 # How large is the lead?
 ./egoist sim run scenarios/findings/runs/balanced.yaml --out results/balanced    # slow
@@ -19,7 +19,7 @@
 ./egoist sim run scenarios/quickstart.yaml --set peers=10,50,200 --set k=4,6,8 --set policies=balanced-best-response,full-mesh --out results/degrees
 
 # Block chains and hash tables
-./egoist sim run scenarios/baselines.yaml --out results/baselines
+./egoist sim run scenarios/paths/baselines.yaml --out results/baselines
 
 # Under churn
-./egoist sim run scenarios/rivals-churn.yaml --set network.latency='{model: matrix, data: planetlab, apart: 1ms}' --set seeds=10 --out results/rivals-churn
+./egoist sim run scenarios/faults/rivals-churn.yaml --set network.latency='{model: matrix, data: planetlab, apart: 1ms}' --set seeds=10 --out results/rivals-churn

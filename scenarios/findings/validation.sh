@@ -2,7 +2,7 @@
 # The commands behind validation.md, by section. Run the ones that you need from the top of the repository.
 
 # Where they differ: the noise of pings
-./egoist sim run scenarios/three-modes.yaml --set mode=protocol --set protocol.defaults=node --set peers=100 --set k=4 --set policies=best-response --set seeds=5 \
+./egoist sim run scenarios/live/three-modes.yaml --set mode=protocol --set protocol.defaults=node --set peers=100 --set k=4 --set policies=best-response --set seeds=5 \
   --set speed-up=3 --set join-over=2m --set warmup=7m --set duration=9m --set 'faults={fault: reorder, probability: 1}' --set sweep.faults.by=1us,1ms,4ms --out results/ping-noise
 
 # Generated networks

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: bounded
 description: >
   What does a peer lose if it knows only its distances to 64 landmarks and probes at most 40 peers in an epoch? Compares bounded

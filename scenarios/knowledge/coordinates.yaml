@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: coordinates
 description: >
   What does it cost to predict delays from Vivaldi network coordinates instead of pinging every peer? After section 4.1 of the

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: newcomers
 description: >
   What is the cost in an overlay built by each policy, and what is the cost for a peer that joins it with another policy? After

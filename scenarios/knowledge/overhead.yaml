@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: overhead
 description: >
   How much control traffic do peers originate and forward, by kind of message and as encoded on the wire? After section 4.3 and

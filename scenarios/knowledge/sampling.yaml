@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: sampling
 description: >
   What does a joining peer lose by considering only a sample of 295 peers? After Figures 5 to 8 of the technical report

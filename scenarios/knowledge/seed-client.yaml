@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: seed-client
 description: >
   How good are the settings of the original EGOIST client of 2009? It pings every 35 s with a timeout of 3 s, replaces one

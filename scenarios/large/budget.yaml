@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: budget
 description: >
   How much control traffic do short paths cost among 1,000 peers that join and leave, if each peer knows only 30 others? Bounded

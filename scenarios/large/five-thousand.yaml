@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: five-thousand
 description: >
   Does best response keep its lead over simple policies with 5,000 peers, a hundred times as many as in the CoNEXT 2008 paper? The

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: flood-workload
 description: >
   How fast is the simulator? Every peer announces 5 fixed random links every 20 s and forwards each announcement that it sees for

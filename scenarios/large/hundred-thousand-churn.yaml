@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: hundred-thousand-churn
 description: >
   Does bounded best response work among 100,000 peers that join and leave, if each knows only 30 others? Simulates every message

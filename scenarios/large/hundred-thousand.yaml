@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: hundred-thousand
 description: >
   Does best response keep its lead with 100,000 peers, if each knows only its distances to 64 landmarks and probes at most 40 peers

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: partial-views
 description: >
   What does bounded best response lose if peers learn everything from messages? Compares mode game, in which peers get exact distances

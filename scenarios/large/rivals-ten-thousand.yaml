@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: rivals-ten-thousand
 description: >
   How do the policies of other overlays compare among 10,000 peers that join and leave, if each peer knows only 30 others and sends

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: scaling
 description: >
   Does exact best response keep its lead over the strongest baselines as overlays grow? Every policy has five directed links for each

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: sizes
 description: >
   What does best response lose by a threshold, or by considering only a sample of peers, as overlays grow? Peers join one by one

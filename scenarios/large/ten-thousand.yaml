@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: ten-thousand
 description: >
   Does the protocol work with 10,000 peers that join and leave as in thousand-churn.yaml? Simulates every join, announcement, link

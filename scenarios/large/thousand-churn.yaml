@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: thousand-churn
 description: >
   Does the protocol work with 1,000 peers that join and leave? Simulates every join, ping, announcement, link and decision. The

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: thousand
 description: >
   Does best response keep its lead with 1,000 peers, twenty times as many as in the CoNEXT 2008 paper? A larger version of

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: thousands
 description: >
   Which policy gives 3,000 peers the shortest paths? Compares bounded best response, in which a peer probes only a few others, with

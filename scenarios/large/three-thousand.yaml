@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: three-thousand
 description: >
   Does the protocol work with 3,000 peers that join and leave as in thousand-churn.yaml? Simulates every join, announcement, link

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: messages-live-faults
 description: >
   Do trees beat gossip on real nodes if a fifth of the uplinks are ten times slower, or if a fifth of the peers withhold

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: messages-live
 description: >
   Do messages spread on real nodes as they do in the simulator? The same messages of 62 kB are published in both modes, and

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: sockets
 description: Do 1,000 peers with partial views find the same paths on real sockets as in the simulator?
 mode: [protocol, live]

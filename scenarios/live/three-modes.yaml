@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: three-modes
 description: >
   Do the modes game, protocol and live agree? Twelve peers choose their links with three policies at each level of realism.

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: applications
 description: >
   How well does the overlay serve applications? Measures transfers through all neighbours at once and their upper bound, disjoint

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: blocks-and-votes
 description: >
   Does a block delay a vote? Votes of 200 bytes are flooded over the uplinks and connections that also carry a block of 1 MB

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: broadcast
 description: >
   Which policy is fastest, on average and in the worst case, when every peer sends a large file to all others by swarming? After

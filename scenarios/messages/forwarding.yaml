@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: forwarding
 description: >
   Which matters more for spreading a message, the policy that chooses the links or the rule that forwards over them? Each policy's

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: load
 description: >
   Which rule spreads messages fastest when one copy of them fills 10, 30 or 50 % of an uplink? Trees meet GossipSub, network

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: messages-subscribers
 description: >
   How many copies of a message does the overlay carry for each subscriber, and how fast, if only some peers subscribe? Trees

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: pieces
 description: >
   Which rule spreads 1 kB, 128 kB and 1 MB fastest, and for how many bytes? Trees meet gossip in pieces, network coding,

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: rivals-messages
 description: >
   Which policy spreads a flooded message to all peers fastest? Every policy has k directed links for each peer; a link used in

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: rivals-thousand
 description: >
   Which policy spreads a flooded message to 1,000 peers fastest? A larger version of rivals-messages.yaml. Best response ignores

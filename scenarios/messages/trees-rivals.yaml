@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: trees-rivals
 description: >
   How fast are the rules with pieces on the overlays of the scenario trees? Each

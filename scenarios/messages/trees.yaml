@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: trees
 description: >
   Do trees deliver published messages sooner than gossip? As it stands, the peers are equal and nothing fails.

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: cheaters
 description: >
   What do peers gain by announcing twice the true cost of their links, and what do the others lose? After Figure 5 of the CoNEXT

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: eclipse-limits
 description: >
   How many links must a peer accept to resist an eclipse attack? Ten attackers among 100 peers link to every honest peer that has

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: eclipse
 description: >
   Can a tenth of the peers cut honest ones off from each other? In one attack, each attacker opens k links and announces a hundredth

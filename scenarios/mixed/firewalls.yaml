@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: firewalls
 description: >
   How do the policies fare if 80 % of the peers accept no links, as behind a firewall or a NAT router? Such a peer can receive data

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: hidden
 description: >
   What do hidden peers cost an overlay, and how many open ones does it need? Hidden peers are behind NAT: they exchange

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: lone-adopter
 description: >
   What does a single peer gain by adopting bounded best response, if it knows only what it can learn itself? The other peers

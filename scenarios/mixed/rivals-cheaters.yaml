@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: rivals-cheaters
 description: >
   What do false announcements cost honest peers, under Egoist's policies and those of other overlay systems? 16 of 50 peers

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: baselines
 description: >
   How do the baselines of papers on block chains and distributed hash tables compare with best response? Every policy has k

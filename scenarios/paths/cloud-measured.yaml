@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: cloud-measured
 description: >
   How do the policies compare for node load and available bandwidth? After Figure 1 of the CoNEXT 2008 paper. Delays and

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: cloud
 description: >
   How do the policies compare for node load and available bandwidth, on generated networks? After Figure 1 of the CoNEXT 2008

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=scenario.schema.json
+# yaml-language-server: $schema=../scenario.schema.json
 name: real-time
 description: >
   How short are the longest paths when each peer optimizes for its farthest target, and how few links keep every peer's longest

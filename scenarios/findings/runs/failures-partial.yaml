@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../scenario.schema.json
-description: The crashes of scenarios/failures.yaml among 5,000 peers, each of which knows only 30 others.
+description: The crashes of scenarios/faults/failures.yaml among 5,000 peers, each of which knows only 30 others.
 mode: protocol
 protocol: {view: partial}
 peers: 5000

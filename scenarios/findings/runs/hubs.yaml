@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: hubs
-description: Does two-way best response keep its lead over SCRamble if no peer may have more than ten links? The other settings are those of scenarios/scaling.yaml.
+description: Does two-way best response keep its lead over SCRamble if no peer may have more than ten links? The other settings are those of scenarios/large/scaling.yaml.
 compare: {against: scramble-limited}
 mode: game
 peers: 1000

@@ -23,7 +23,7 @@ import java.util.Map;
 
 /**
  * Sets up the simulation with which benchmarks measure the full protocol while peers join and leave. It matches
- * {@code scenarios/thousand-churn.yaml}. Each peer has five links, the delays come from the geographic model, and the
+ * {@code scenarios/large/thousand-churn.yaml}. Each peer has five links, the delays come from the geographic model, and the
  * times that a peer spends online and offline are exponentially distributed.
  */
 final class LiveOverlay {

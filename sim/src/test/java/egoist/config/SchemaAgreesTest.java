@@ -10,6 +10,7 @@ import egoist.config.YamlValue.YamlList;
 import egoist.config.YamlValue.YamlMap;
 import egoist.config.YamlValue.YamlScalar;
 import egoist.sim.Effort;
+import egoist.sim.Shipped;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.ScenarioSchema;
 import java.io.IOException;
@@ -94,16 +95,13 @@ class SchemaAgreesTest {
     @Test
     void onEveryBrokenAndEveryShippedScenario() throws IOException {
         int compared = 0;
-        for (Path folder : List.of(BAD, SCENARIOS)) {
-            try (Stream<Path> files = Files.list(folder)) {
-                for (Path file : files.filter(each -> each.toString().endsWith(".yaml"))
-                        .sorted()
-                        .toList()) {
-                    String name = String.valueOf(file.getFileName());
-                    String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-                    compared += compare(name, folder, text) ? 1 : 0;
-                }
-            }
+        List<Path> all = new ArrayList<>(Shipped.files());
+        try (Stream<Path> files = Files.list(BAD)) {
+            files.filter(each -> each.toString().endsWith(".yaml")).sorted().forEach(all::add);
+        }
+        for (Path file : all) {
+            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            compared += compare(String.valueOf(file.getFileName()), file.getParent(), text) ? 1 : 0;
         }
         assertTrue(compared > 80, compared + " scenarios are YAML");
     }

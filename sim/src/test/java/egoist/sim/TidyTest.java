@@ -181,14 +181,15 @@ class TidyTest {
     @Test
     void everyScenarioIsListed() throws IOException {
         String page = Files.readString(ROOT.resolve("scenarios/README.md"));
-        try (Stream<Path> files = Files.list(ROOT.resolve("scenarios"))) {
-            List<String> missing = files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith(".yaml"))
-                    .filter(name -> !page.contains("`" + name.replace(".yaml", "") + "` ("))
-                    .sorted()
-                    .toList();
-            assertEquals(List.of(), missing);
-        }
+        List<String> names = Shipped.files().stream()
+                .map(file -> file.getFileName().toString().replace(".yaml", ""))
+                .toList();
+        assertEquals(names.stream().distinct().toList(), names, "a name must select one scenario");
+        assertEquals(
+                List.of(),
+                names.stream()
+                        .filter(name -> !page.contains("`" + name + "` ("))
+                        .toList());
     }
 
     /**

@@ -17,7 +17,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
@@ -138,14 +137,12 @@ final class InitCommand implements Callable<Integer> {
     /** Returns the text of a shipped scenario, with its {@code $schema} line pointing to {@code schema}. */
     private static String shipped(String name, String schema) throws IOException {
         ShippedScenarios shipped = ShippedScenarios.here();
-        List<String> names = shipped.names();
-        if (!names.contains(name)) {
-            throw new UserError("there is no scenario '" + name + "'"
-                    + Nearest.of(name, names)
-                            .map(near -> "; did you mean '" + near + "'?")
-                            .orElse("; there are " + String.join(", ", names)));
-        }
-        return Files.readString(shipped.folder().resolve(name + ".yaml"), StandardCharsets.UTF_8)
+        Path file = shipped.named(name)
+                .orElseThrow(() -> new UserError("there is no scenario '" + name + "'"
+                        + Nearest.of(name, shipped.names())
+                                .map(near -> "; did you mean '" + near + "'?")
+                                .orElse("; there are " + String.join(", ", shipped.names()))));
+        return Files.readString(file, StandardCharsets.UTF_8)
                 .replaceFirst("\\$schema=\\S+", Matcher.quoteReplacement("$schema=" + schema));
     }
 

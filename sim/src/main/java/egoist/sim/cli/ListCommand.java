@@ -24,6 +24,7 @@ import egoist.sim.report.Paragraphs;
 import egoist.sim.report.compare.RankingTable;
 import egoist.sim.run.ShippedScenarios;
 import egoist.sim.scenario.ScenarioRegistries;
+import java.io.File;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -267,8 +268,10 @@ final class ListCommand implements Callable<Integer> {
     /** Returns a line for each shipped scenario. */
     private static List<Line> scenarios() {
         List<Line> lines = new ArrayList<>();
-        for (Path file : ShippedScenarios.here().files()) {
-            lines.add(new Line("scenario", "scenarios/" + file.getFileName(), description(file)));
+        ShippedScenarios shipped = ShippedScenarios.here();
+        for (Path file : shipped.files()) {
+            String path = shipped.folder().relativize(file).toString().replace(File.separatorChar, '/');
+            lines.add(new Line("scenario", "scenarios/" + path, description(file)));
         }
         return lines;
     }

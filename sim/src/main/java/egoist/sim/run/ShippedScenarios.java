@@ -3,6 +3,8 @@ package egoist.sim.run;
 import egoist.cli.UserError;
 import egoist.config.Nearest;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +20,9 @@ import java.util.stream.Stream;
 public record ShippedScenarios(Path home) {
     private static final String SUFFIX = ".yaml";
 
+    /** The scenarios in this folder need the files beside them, so they cannot be copied alone or run by name. */
+    private static final String EXAMPLES = "examples";
+
     /** Returns the scenarios of the installation that this program was started from. */
     public static ShippedScenarios here() {
         return new ShippedScenarios(Path.of(System.getProperty("egoist.home", ".")));
@@ -27,43 +32,60 @@ public record ShippedScenarios(Path home) {
         return home.resolve("scenarios");
     }
 
-    /** Returns the scenario files, sorted by name. */
+    /** Returns the scenario files, also those in the folders by subject, sorted by path. */
     public List<Path> files() {
-        try (Stream<Path> files = Files.list(folder())) {
+        try (Stream<Path> files = Files.walk(folder(), 2, FileVisitOption.FOLLOW_LINKS)) {
             return files.filter(path -> path.toString().endsWith(SUFFIX))
+                    .filter(path -> !path.startsWith(folder().resolve(EXAMPLES)))
                     .sorted()
                     .toList();
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             throw new UserError("there is no folder " + folder() + " of scenarios; start egoist with its launcher", e);
         }
     }
 
-    /** Returns the scenario names, without folder and suffix. */
+    /** Returns the scenario names, without folder and suffix, in alphabetical order. */
     public List<String> names() {
-        return files().stream()
-                .map(file -> String.valueOf(file.getFileName()))
-                .map(name -> name.substring(0, name.length() - SUFFIX.length()))
-                .toList();
+        return files().stream().map(ShippedScenarios::name).sorted().toList();
+    }
+
+    private static String name(Path file) {
+        String name = String.valueOf(file.getFileName());
+        return name.endsWith(SUFFIX) ? name.substring(0, name.length() - SUFFIX.length()) : name;
+    }
+
+    /** Returns the file of the scenario with that name, in whichever folder it lies. */
+    public Optional<Path> named(String name) {
+        return files().stream().filter(file -> name(file).equals(name)).findFirst();
     }
 
     /**
      * Resolves a command's scenario argument: to the user's file if it exists, otherwise to a shipped scenario with
-     * that path or name.
+     * that path or name. A path may leave out the folder of the scenario's subject.
      */
     public Path find(Path given) {
-        if (given.isAbsolute() || (Files.exists(given) && !Files.isDirectory(given))) {
+        if ((Files.exists(given) && !Files.isDirectory(given)) || !Files.isDirectory(folder())) {
             return given;
         }
-        Optional<Path> shipped = Stream.of(
-                        home.resolve(given), folder().resolve(given), folder().resolve(given + SUFFIX))
+        List<Path> places = List.of(home.resolve(given), folder().resolve(given), folder().resolve(given + SUFFIX));
+        Optional<Path> shipped = places.stream()
                 .filter(Files::isRegularFile)
-                .findFirst();
-        if (shipped.isEmpty() && Files.notExists(given) && Files.isDirectory(folder())) {
+                .findFirst()
+                .or(() -> isInFolder(given) || places.stream().anyMatch(this::isInFolder)
+                        ? named(name(given))
+                        : Optional.empty());
+        if (shipped.isEmpty() && !given.isAbsolute() && Files.notExists(given)) {
             Nearest.of(given.toString(), names()).ifPresent(near -> {
                 throw new UserError(
                         "there is no file and no shipped scenario '" + given + "'; did you mean '" + near + "'?");
             });
         }
         return shipped.orElse(given);
+    }
+
+    private boolean isInFolder(Path path) {
+        return folder().toAbsolutePath()
+                .normalize()
+                .equals(path.toAbsolutePath().normalize().getParent());
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The shipped flood workload delivers the published numbers of messages and reports its speed. */
 @Tag("slow")
 class FloodScenarioTest {
-    private static final String SCENARIO = "../scenarios/flood-workload.yaml";
+    private static final String SCENARIO = "../scenarios/large/flood-workload.yaml";
 
     @TempDir
     private Path folder;

@@ -108,7 +108,7 @@ class LargeGamesRunTest {
     void aDryRunOfAMillionPeersEstimatesOneGameOfLinearSize(@TempDir Path out) {
         Run run = Run.egoist(
                 "run",
-                "../scenarios/hundred-thousand.yaml",
+                "../scenarios/large/hundred-thousand.yaml",
                 "--out",
                 out.toString(),
                 "--dry-run",
@@ -127,7 +127,7 @@ class LargeGamesRunTest {
     void aDryRunShowsThatSampledBestResponseIsQuadratic(@TempDir Path out) {
         Run run = Run.egoist(
                         "run",
-                        "../scenarios/hundred-thousand.yaml",
+                        "../scenarios/large/hundred-thousand.yaml",
                         "--out",
                         out.toString(),
                         "--dry-run",

@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.Shipped;
 import egoist.sim.result.NoteKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ class ReadmeTest {
     @Tag("experiments")
     @Tag("slow")
     void aScenarioForNewcomersRunsUntilItHasSettled(String name) {
-        Run run = Run.egoist("run", "../scenarios/" + name + ".yaml", "--format=json", "--out=" + folder)
+        Run run = Run.egoist("run", Shipped.file(name).toString(), "--format=json", "--out=" + folder)
                 .expect(0);
 
         assertFalse(run.out().contains('"' + NoteKind.UNSETTLED.id() + '"'), run.err());

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import egoist.cli.ExitCodes;
 import egoist.sim.Effort;
 import egoist.sim.GeneratedDelays;
+import egoist.sim.Shipped;
 import egoist.sim.report.compare.FolderComparisons;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.scenario.OutcomeNames;
@@ -29,19 +30,15 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 class ShippedScenariosTest {
-    private static final Path SCENARIOS = Path.of("../scenarios");
     private static final Set<String> REPEATED = Set.of("quickstart.yaml", "staleness.yaml", "rivals-cheaters.yaml");
 
     @TempDir
     private Path folder;
 
-    static List<String> scenarios() throws IOException {
-        try (Stream<Path> files = Files.list(SCENARIOS)) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith(".yaml"))
-                    .sorted()
-                    .toList();
-        }
+    static List<String> scenarios() {
+        return Shipped.files().stream()
+                .map(file -> file.getFileName().toString())
+                .toList();
     }
 
     @ParameterizedTest
@@ -51,8 +48,7 @@ class ShippedScenariosTest {
         List<String> names = csvFiles(first);
         assertTrue(names.size() > 5, names.toString());
 
-        if (Files.readString(SCENARIOS.resolve(scenario)).contains("\ncompare:")
-                && !scenario.equals("messages-live.yaml")) {
+        if (Files.readString(Shipped.file(scenario)).contains("\ncompare:") && !scenario.equals("messages-live.yaml")) {
             assertEquals(List.of(), OutcomeNames.notOffered(first), "declare these in outcomes.txt");
             assertTrue(FolderComparisons.stored(new ResultFolder(first), note -> fail(note))
                     .isPresent());
@@ -79,9 +75,9 @@ class ShippedScenariosTest {
     private Path run(String scenario, int threads) throws IOException {
         Path out = folder.resolve(threads + "-threads");
         List<String> arguments = new ArrayList<>(List.of(
-                "run", SCENARIOS.resolve(scenario).toString(), "--out", out.toString(), "--quiet", "-j", "" + threads));
+                "run", Shipped.file(scenario).toString(), "--out", out.toString(), "--quiet", "-j", "" + threads));
         arguments.addAll(List.of("--set", "peers=12", "--set", "k=2", "--set", "seeds=1"));
-        String text = Files.readString(SCENARIOS.resolve(scenario));
+        String text = Files.readString(Shipped.file(scenario));
         if (!Effort.THOROUGH && text.contains("\ngame: {epochs:")) {
             arguments.addAll(List.of(
                     "--set", "game.epochs=6", "--set", "game.warmup-epochs=3", "--set", "game.measure-epochs=3"));

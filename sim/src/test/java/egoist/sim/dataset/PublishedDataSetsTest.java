@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.config.Checked;
 import egoist.sim.PublicData;
+import egoist.sim.Shipped;
 import egoist.sim.cli.SimCli;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.Measurements;
@@ -76,7 +77,7 @@ class PublishedDataSetsTest {
     private Scenario read(String scenario, String... overrides) {
         Checked<Scenario> checked = Scenarios.read(
                 new ScenarioReader(ScenarioRegistries.standard(server.sets(Catalogue.ALL, folder, Map.of()))),
-                Path.of("../scenarios", scenario + ".yaml"),
+                Shipped.file(scenario),
                 List.of(overrides));
         assertEquals(List.of(), checked.problems());
         return Objects.requireNonNull(checked.value());

@@ -2,6 +2,7 @@ package egoist.sim.paper;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.Shipped;
 import egoist.sim.cli.SimCli;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -30,7 +31,7 @@ record Measures(Map<String, Double> means) {
         commandLine.setErr(new PrintWriter(err));
         commandLine.setOut(new PrintWriter(new StringWriter()));
         List<String> arguments = new ArrayList<>(
-                List.of("run", "../scenarios/" + scenario, "--out", folder.toString(), "--quiet", "-j", "2"));
+                List.of("run", Shipped.file(scenario).toString(), "--out", folder.toString(), "--quiet", "-j", "2"));
         for (String setting : settings) {
             arguments.addAll(List.of("--set", setting));
         }

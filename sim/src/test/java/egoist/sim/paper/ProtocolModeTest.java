@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.Effort;
+import egoist.sim.Shipped;
 import egoist.sim.cli.SimCli;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -31,8 +32,8 @@ class ProtocolModeTest {
         StringWriter err = new StringWriter();
         commandLine.setOut(new PrintWriter(out));
         commandLine.setErr(new PrintWriter(err));
-        List<String> arguments = new ArrayList<>(
-                List.of("run", "../scenarios/" + scenario, "--out", folder.toString(), "--format", "csv", "--quiet"));
+        List<String> arguments = new ArrayList<>(List.of(
+                "run", Shipped.file(scenario).toString(), "--out", folder.toString(), "--format", "csv", "--quiet"));
         for (String setting : settings) {
             arguments.addAll(List.of("--set", setting));
         }

@@ -37,7 +37,7 @@ class RewiringsTest {
         commandLine.setOut(new PrintWriter(new StringWriter()));
         int code = commandLine.execute(
                 "run",
-                "../scenarios/rewirings.yaml",
+                "../scenarios/faults/rewirings.yaml",
                 "--out",
                 folder.toString(),
                 "--quiet",

@@ -3,6 +3,7 @@ package egoist.sim.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.Shipped;
 import egoist.sim.cli.SimCli;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -48,7 +49,7 @@ class SameFilesTest {
         String[] words = run.split(" ");
         Path out = folder.resolve(engine);
         List<String> command = new ArrayList<>(List.of(
-                "run", "../scenarios/" + words[0] + ".yaml", "--out", out.toString(), "--set", "engine=" + engine));
+                "run", Shipped.file(words[0]).toString(), "--out", out.toString(), "--set", "engine=" + engine));
         for (int i = 1; i < words.length; i++) {
             command.addAll(List.of("--set", words[i]));
         }

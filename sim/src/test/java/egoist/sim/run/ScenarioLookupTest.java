@@ -8,6 +8,7 @@ import egoist.cli.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,21 @@ class ScenarioLookupTest {
         assertEquals(quickstart, shipped.find(Path.of("quickstart")));
         assertEquals(quickstart, shipped.find(Path.of("quickstart.yaml")));
         assertEquals(quickstart, shipped.find(Path.of("scenarios/quickstart.yaml")));
+    }
+
+    @Test
+    void theFolderOfASubjectMayBeLeftOut() throws IOException {
+        Path faults = Files.createDirectory(home.resolve("scenarios/faults")).resolve("faults.yaml");
+        Files.writeString(faults, "name: faults\n");
+        Files.writeString(
+                Files.createDirectory(home.resolve("scenarios/examples")).resolve("gain.yaml"), "");
+        ShippedScenarios shipped = new ShippedScenarios(home);
+        for (String given : List.of("faults", "faults.yaml", "scenarios/faults.yaml", "scenarios/faults/faults.yaml")) {
+            assertEquals(faults, shipped.find(Path.of(given)), given);
+        }
+        assertEquals(faults, shipped.find(home.resolve("scenarios/faults.yaml")));
+        assertEquals(home.resolve("mine/faults.yaml"), shipped.find(home.resolve("mine/faults.yaml")));
+        assertEquals(List.of("faults", "quickstart"), shipped.names());
     }
 
     @Test

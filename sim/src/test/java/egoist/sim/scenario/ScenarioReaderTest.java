@@ -17,6 +17,7 @@ import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.FullMesh;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.preference.Preference;
+import egoist.sim.Shipped;
 import egoist.sim.report.NumberText;
 import egoist.sim.sweep.Point;
 import java.io.IOException;
@@ -125,13 +126,8 @@ class ScenarioReaderTest {
 
     @Test
     void everyShippedScenarioIsValid() throws IOException {
-        List<Path> files;
-        try (Stream<Path> listing = Files.list(Path.of("../scenarios"))) {
-            files = listing.filter(file -> file.toString().endsWith(".yaml"))
-                    .sorted()
-                    .toList();
-        }
-        assertTrue(files.size() >= 4, files.toString());
+        List<Path> files = Shipped.files();
+        assertTrue(files.size() >= 60, files.toString());
         Path matrix = Files.writeString(
                 directory.resolve("matrix.csv"),
                 IntStream.range(0, 60)
