@@ -61,7 +61,7 @@ import picocli.CommandLine.Spec;
 final class ListCommand implements Callable<Integer> {
 
     private static final List<String> FIRST_SCENARIOS = Stream.of(
-                    "two-thousand", "quickstart", "rivals", "planetlab", "churn", "what-if")
+                    "two-thousand", "quickstart", "rivals", "planetlab", "churn", "crash", "adoption", "what-if")
             .map(name -> "scenarios/" + name + ".yaml")
             .toList();
 

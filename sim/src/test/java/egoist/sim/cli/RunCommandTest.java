@@ -163,7 +163,7 @@ class RunCommandTest {
                     .lines()
                     .skip(1)
                     .forEach(row -> assertTrue(words.contains(row.split(",", 3)[1]), row));
-            assertBeginsWith(6, "scenarios", "scenarios/two-thousand.yaml");
+            assertBeginsWith(8, "scenarios", "scenarios/two-thousand.yaml");
         } finally {
             if (home == null) {
                 System.clearProperty("egoist.home");
