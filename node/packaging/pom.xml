@@ -16,6 +16,7 @@
   <properties>
     <root>${maven.multiModuleProjectDirectory}</root>
     <folder>${project.build.directory}/egoist-${project.version}</folder>
+    <javadoc.fonts/>
   </properties>
 
   <dependencies><!-- the modules, only so that they are built before -->
@@ -91,7 +92,7 @@
                   </filterchain>
                 </loadfile>
                 <javadoc destdir="${folder}/javadoc" windowtitle="Egoist ${project.version}" encoding="UTF-8" locale="en" useexternalfile="true"
-                         failonerror="true" additionalparam="-quiet -notimestamp -Xdoclint:none">
+                         failonerror="true" additionalparam="-quiet -notimestamp -Xdoclint:none ${javadoc.fonts}">
                   <fileset dir="${root}" includes="${sources}"/>
                   <classpath>
                     <fileset dir="${folder}/lib" includes="egoist-sim.jar,egoist-node.jar"/>
@@ -182,6 +183,15 @@
   </build>
 
   <profiles>
+    <profile><!-- from version 23 on, javadoc would add 4 MB of fonts to the archive -->
+      <id>no-fonts</id>
+      <activation>
+        <jdk>[23,)</jdk>
+      </activation>
+      <properties>
+        <javadoc.fonts>--no-fonts</javadoc.fonts>
+      </properties>
+    </profile>
     <profile><!-- ./mvnw -Pcompatibility -DskipTests verify: programs that use the supported types of the last release still compile and link. This module is built last. -->
       <id>compatibility</id>
       <properties>
