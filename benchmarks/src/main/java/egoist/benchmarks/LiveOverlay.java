@@ -13,7 +13,7 @@ import egoist.sim.engine.Simulator;
 import egoist.sim.engine.SimulatorOptions;
 import egoist.sim.network.NetworkModels;
 import egoist.sim.network.model.BandwidthModels;
-import egoist.sim.network.model.JitterModels;
+import egoist.sim.network.synthetic.JitterModels;
 import egoist.sim.network.model.LatencyModels;
 import egoist.sim.network.model.LoadModels;
 import egoist.sim.random.SeedStreams;

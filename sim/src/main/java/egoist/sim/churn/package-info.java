@@ -6,7 +6,8 @@
  *
  * <ul>
  *   <li>A {@code ChurnModel} produces a list of {@link ChurnEvent}s, and {@link ChurnRate} computes the rate of such a
- *       list. The models that a scenario can name are in {@code egoist.sim.churn.model}.
+ *       list. {@code OnOffChurn} draws each peer's periods online and offline from distributions. The package
+ *       {@code egoist.sim.churn.model} lists the models by name, and reads traces.
  *   <li>{@code NodeChurn} is a model whose events depend on the host on which each peer is placed. {@code NameMatch}
  *       matches the nodes of a trace to those hosts. {@code FasterChurn} speeds up another model.
  * </ul>

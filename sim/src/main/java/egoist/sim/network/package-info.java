@@ -1,6 +1,7 @@
 /**
  * Represents the physical network below a simulated overlay: the locations of the peers, the delays and bandwidths
- * between them, and the processor load of their hosts. The individual models are in {@code egoist.sim.network.model}.
+ * between them, and the processor load of their hosts. The individual models are in
+ * {@code egoist.sim.network.synthetic} and {@code egoist.sim.network.model}.
  *
  * <p>Start reading at {@link NetworkModels}, which represents a scenario's {@code network} section. For each random
  * seed, it generates one {@link NetworkInstance}.

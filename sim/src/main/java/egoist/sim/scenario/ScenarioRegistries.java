@@ -23,7 +23,7 @@ import egoist.sim.network.JitterModel;
 import egoist.sim.network.LatencyModel;
 import egoist.sim.network.LoadModel;
 import egoist.sim.network.model.BandwidthModels;
-import egoist.sim.network.model.JitterModels;
+import egoist.sim.network.synthetic.JitterModels;
 import egoist.sim.network.model.LatencyModels;
 import egoist.sim.network.model.LoadModels;
 import egoist.sim.network.model.Stakes;

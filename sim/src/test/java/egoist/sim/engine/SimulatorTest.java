@@ -17,7 +17,7 @@ import egoist.protocol.overlay.StrongConnectivity;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BestResponse;
 import egoist.sim.churn.ChurnEvent;
-import egoist.sim.churn.model.ChurnModels;
+import egoist.sim.churn.OnOffChurn;
 import egoist.sim.random.SeedStreams;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -229,9 +229,7 @@ class SimulatorTest {
     }
 
     private static List<ChurnEvent> churn(long seed, long until) {
-        return ChurnModels.registry()
-                .get("exponential")
-                .create(Map.of("session", "40s", "absence", "10s", "begin", "10s"))
+        return new OnOffChurn(OnOffChurn.exponential(40 * SECOND), OnOffChurn.exponential(10 * SECOND), 0.5, 10 * SECOND)
                 .events(PEERS, until, new SeedStreams(seed));
     }
 }

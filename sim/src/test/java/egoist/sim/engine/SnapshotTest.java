@@ -22,7 +22,7 @@ import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.DeclaredPolicy;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.Effort;
-import egoist.sim.churn.model.ChurnModels;
+import egoist.sim.churn.OnOffChurn;
 import egoist.sim.fault.Fault;
 import egoist.sim.fault.FaultModels;
 import egoist.sim.random.SeedStreams;
@@ -85,9 +85,7 @@ class SnapshotTest {
                 .withDecision(700_000)
                 .withThreads(threads)
                 .withFaults(faults)
-                .withChurn(ChurnModels.registry()
-                        .get("exponential")
-                        .create(Map.of("session", "40s", "absence", "10s", "begin", "10s"))
+                .withChurn(new OnOffChurn(OnOffChurn.exponential(40 * SECOND), OnOffChurn.exponential(10 * SECOND), 0.5, 10 * SECOND)
                         .events(PEERS, END, new SeedStreams(seed)));
     }
 

@@ -11,7 +11,7 @@ import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.churn.ChurnEvent;
-import egoist.sim.churn.model.ChurnModels;
+import egoist.sim.churn.OnOffChurn;
 import egoist.sim.fault.Fault;
 import egoist.sim.group.Claims;
 import egoist.sim.group.Misbehaviour;
@@ -148,15 +148,7 @@ record TwoEngines(
         protocol.put("expiry", protocol.containsKey("refresh") && !protocol.containsKey("announce") ? "30s" : "60s");
         List<ChurnEvent> churn = random.nextInt(4) == 0
                 ? List.of()
-                : ChurnModels.registry()
-                        .get("exponential")
-                        .create(Map.of(
-                                "session",
-                                random.nextInt(20, 200) + "s",
-                                "absence",
-                                random.nextInt(1, 30) + "s",
-                                "begin",
-                                "10s"))
+                : new OnOffChurn(OnOffChurn.exponential(random.nextInt(20, 200) * SECOND), OnOffChurn.exponential(random.nextInt(1, 30) * SECOND), 0.5, 10 * SECOND)
                         .events(peers, seconds * SECOND, new SeedStreams(seed));
         List<Fault> faults = new ArrayList<>();
         for (int i = random.nextInt(6) - 3; i > 0; i--) {

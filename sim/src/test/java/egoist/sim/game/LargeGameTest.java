@@ -23,7 +23,7 @@ import egoist.sim.network.LinkCosts;
 import egoist.sim.network.NetworkModels;
 import egoist.sim.network.Proximity;
 import egoist.sim.network.model.BandwidthModels;
-import egoist.sim.network.model.JitterModels;
+import egoist.sim.network.synthetic.JitterModels;
 import egoist.sim.network.model.LatencyModels;
 import egoist.sim.network.model.LoadModels;
 import egoist.sim.random.SeedStreams;

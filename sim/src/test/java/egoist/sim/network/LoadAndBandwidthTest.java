@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.sim.network.model.BandwidthModels;
 import egoist.sim.network.model.LatencyModels;
 import egoist.sim.network.model.LoadModels;
-import egoist.sim.network.model.SampleNetworks;
+import egoist.sim.network.synthetic.SampleNetworks;
 import egoist.sim.random.SeedStreams;
 import java.io.IOException;
 import java.nio.file.Files;

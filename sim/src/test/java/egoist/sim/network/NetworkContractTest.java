@@ -10,7 +10,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
 import egoist.sim.network.model.BandwidthModels;
-import egoist.sim.network.model.JitterModels;
+import egoist.sim.network.synthetic.JitterModels;
 import egoist.sim.network.model.LatencyModels;
 import egoist.sim.network.model.LoadModels;
 import egoist.sim.random.SeedStreams;

@@ -2,10 +2,11 @@ package egoist.sim.network;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.network.model.NamedModels;
 import egoist.sim.Effort;
 import egoist.sim.input.GreatCircle;
-import egoist.sim.network.model.JitterModels;
-import egoist.sim.network.model.SampleNetworks;
+import egoist.sim.network.synthetic.JitterModels;
+import egoist.sim.network.synthetic.SampleNetworks;
 import egoist.sim.random.SeedStreams;
 import java.util.Arrays;
 import java.util.Map;
@@ -23,7 +24,7 @@ class OverlayGainTest {
 
     private static NetworkInstance network(
             String latency, Map<String, ?> parameters, Map<String, ?> jitter, int peers) {
-        NetworkModels calm = SampleNetworks.network(latency, parameters);
+        NetworkModels calm = NamedModels.network(latency, parameters);
         JitterModel model = JitterModels.registry().get("heavy-tailed").create(jitter);
         return new NetworkModels(calm.latency(), model, calm.load(), calm.bandwidth(), 0)
                 .network(peers, new SeedStreams(1));
@@ -59,7 +60,7 @@ class OverlayGainTest {
     void jitterBarelyChangesTheShortestPaths(String latency, double least) {
         for (int peers : SIZES) {
             double ratio = shortestPaths(SampleNetworks.delays(network(latency, Map.of(), Map.of(), peers)))
-                    / shortestPaths(SampleNetworks.delays(SampleNetworks.instance(latency, Map.of(), peers, 1)));
+                    / shortestPaths(SampleNetworks.delays(NamedModels.instance(latency, Map.of(), peers, 1)));
             assertTrue(ratio > least && ratio < 1.02, ratio + " among " + peers);
         }
     }

@@ -3,8 +3,9 @@ package egoist.sim.network;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.network.model.NamedModels;
 import egoist.sim.PublicData;
-import egoist.sim.network.model.SampleNetworks;
+import egoist.sim.network.synthetic.SampleNetworks;
 import egoist.sim.random.SeedStreams;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -42,7 +43,7 @@ class SampleNetworksTest {
     })
     void everyFormatCanBeTheNetwork(String file, int peers) {
         Path path = PublicData.path("data-forms/" + file);
-        NetworkModels network = SampleNetworks.network("matrix", Map.of("file", path.toString()));
+        NetworkModels network = NamedModels.network("matrix", Map.of("file", path.toString()));
         assertEquals(peers, network.latency().maxPeers());
         for (int[] row : SampleNetworks.delays(network.network(peers, new SeedStreams(1)))) {
             assertTrue(Arrays.stream(row).filter(delay -> delay > 0).count() >= peers / 2, Arrays.toString(row));

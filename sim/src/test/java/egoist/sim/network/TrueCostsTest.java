@@ -9,7 +9,7 @@ import egoist.protocol.metric.LinkSample;
 import egoist.protocol.metric.LoadMetric;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.PathAlgebra;
-import egoist.sim.network.model.SampleNetworks;
+import egoist.sim.network.synthetic.SampleNetworks;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +19,7 @@ class TrueCostsTest {
     private static final int PEERS = 30;
     private static final long AT = 1_234_567;
 
-    private final NetworkInstance network = SampleNetworks.instance("geographic", Map.of(), PEERS, 5);
+    private final NetworkInstance network = SampleNetworks.geographic(Map.of(), PEERS, 5);
 
     /** A custom metric that adds a constant to each link's cost under another metric. */
     private record Own(Metric of, int more) implements Metric {

@@ -108,7 +108,7 @@ class PackageLayersTest {
         sim.random sim.sweep sim.checkpoint sim.input
         sim.data.FileSummary
         sim.network
-        sim.network.transfer sim.churn sim.fault sim.measure
+        sim.network.synthetic sim.network.transfer sim.churn sim.fault sim.measure
         sim.group sim.harness sim.history sim.policy
         sim.messages
         sim.engine

@@ -1,11 +1,12 @@
 package egoist.sim.churn.model;
 
+import egoist.sim.churn.OnOffChurn;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.RefusalException;
 import egoist.protocol.parameter.Registry;
 import egoist.sim.churn.ChurnModel;
-import egoist.sim.churn.model.OnOffChurn.Lengths;
+import egoist.sim.churn.OnOffChurn.Lengths;
 import egoist.sim.data.NeededSettings;
 import egoist.sim.data.format.TableSettings;
 import egoist.sim.network.NameMatch;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.commons.math3.special.Gamma;
 
 /**
  * Lists the churn models that a scenario file can select by name, with their settings. A churn model decides when
@@ -75,16 +75,16 @@ public final class ChurnModels {
                         ON_OFF,
                         parameters -> onOff(
                                 parameters,
-                                exponential(parameters.micros("session")),
-                                exponential(parameters.micros("absence"))))
+                                OnOffChurn.exponential(parameters.micros("session")),
+                                OnOffChurn.exponential(parameters.micros("absence"))))
                 .add(
                         "pareto",
                         "heavy-tailed sessions: most short, some very long",
                         withShape(2.0, 1.05, "tail index of session lengths; smaller is heavier"),
                         parameters -> onOff(
                                 parameters,
-                                pareto(parameters.micros("session"), parameters.number("shape")),
-                                exponential(parameters.micros("absence"))))
+                                OnOffChurn.pareto(parameters.micros("session"), parameters.number("shape")),
+                                OnOffChurn.exponential(parameters.micros("absence"))))
                 .add(
                         "weibull",
                         "Weibull-distributed sessions, as measured in file-sharing overlays",
@@ -95,8 +95,8 @@ public final class ChurnModels {
                                         + " last even longer"),
                         parameters -> onOff(
                                 parameters,
-                                weibull(parameters.micros("session"), parameters.number("shape")),
-                                exponential(parameters.micros("absence"))))
+                                OnOffChurn.weibull(parameters.micros("session"), parameters.number("shape")),
+                                OnOffChurn.exponential(parameters.micros("absence"))))
                 .add(
                         "trace",
                         "sessions from a measured trace, optionally compressed in time",
@@ -139,19 +139,5 @@ public final class ChurnModels {
                 uniform -> absences.micros(uniform) / compression,
                 parameters.number("crashes"),
                 parameters.micros("begin"));
-    }
-
-    private static Lengths exponential(long mean) {
-        return uniform -> -mean * StrictMath.log(uniform);
-    }
-
-    private static Lengths pareto(long mean, double shape) {
-        double smallest = mean * (shape - 1) / shape;
-        return uniform -> smallest * StrictMath.pow(uniform, -1 / shape);
-    }
-
-    private static Lengths weibull(long mean, double shape) {
-        double scale = mean / Gamma.gamma(1 + 1 / shape);
-        return uniform -> scale * StrictMath.pow(-StrictMath.log(uniform), 1 / shape);
     }
 }

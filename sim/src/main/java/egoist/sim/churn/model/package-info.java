@@ -3,8 +3,7 @@
  * in {@code egoist.sim.churn}. Start reading at {@link ChurnModels}, which lists the models by name.
  *
  * <ul>
- *   <li>{@code OnOffChurn} draws each peer's periods online and offline from distributions. {@code TraceChurn} replays
- *       the measured periods in a {@code SessionTrace}.
+ *   <li>{@code TraceChurn} replays the measured periods in a {@code SessionTrace}.
  *   <li>{@code TraceFile} reads a {@code SessionTrace} with one of the {@code *Format} classes, which
  *       {@code TraceColumns} chooses by the headings and the {@code TraceSettings}. {@code TimeColumn} parses the
  *       times, {@code StateWords} interprets words such as "join", and {@code TraceRows} converts the rows to online

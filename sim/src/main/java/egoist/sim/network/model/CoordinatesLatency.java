@@ -1,5 +1,8 @@
 package egoist.sim.network.model;
 
+import egoist.sim.network.synthetic.PeerLimit;
+import egoist.sim.network.synthetic.QuantileFunctions;
+import egoist.sim.network.synthetic.CoordinatePlacement;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.RefusalException;
@@ -75,8 +78,8 @@ final class CoordinatesLatency implements LatencyModel {
                 throw header.wrong(MAX_DIMENSIONS, "more than " + MAX_DIMENSIONS + " coordinates");
             }
             for (Table.Row line = table.next(); line != null; line = table.next()) {
-                if (count == LatencyModels.MAX_PEERS) {
-                    throw line.wrong("more than " + LatencyModels.MAX_PEERS + " lines of coordinates");
+                if (count == PeerLimit.MAX_PEERS) {
+                    throw line.wrong("more than " + PeerLimit.MAX_PEERS + " lines of coordinates");
                 }
                 rows = count == rows.length ? Arrays.copyOf(rows, count * 2) : rows;
                 rows[count++] = coordinates(line, header.size(), factor);

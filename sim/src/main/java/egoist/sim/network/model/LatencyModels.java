@@ -1,6 +1,7 @@
 package egoist.sim.network.model;
 
-import egoist.protocol.parameter.RefusalException;
+import egoist.sim.network.synthetic.GeographicLatency;
+import egoist.sim.network.synthetic.EuclideanLatency;
 import egoist.protocol.parameter.Registry;
 import egoist.sim.data.Quantity;
 import egoist.sim.dataset.DataSets;
@@ -11,20 +12,7 @@ import egoist.sim.network.LatencyModel;
  * delays between the simulated peers, either from measurements or from a generated network.
  */
 public final class LatencyModels {
-    /**
-     * The maximum number of peers in a generated network. The limit can be high because generated networks store no
-     * delay for each pair of peers.
-     */
-    static final int MAX_PEERS = 1_000_000;
-
     private LatencyModels() {}
-
-    /** Throws an exception if a generated network is asked to place more than {@link #MAX_PEERS} peers. */
-    static void requireRoom(int peers) {
-        if (peers > MAX_PEERS) {
-            throw new RefusalException("a network has at most " + MAX_PEERS + " peers, not " + peers);
-        }
-    }
 
     /** Returns a new registry of all latency models; the default comes first. */
     public static Registry<LatencyModel> registry() {

@@ -1,5 +1,6 @@
 package egoist.sim.network.model;
 
+import egoist.sim.network.synthetic.SyntheticLoad;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;

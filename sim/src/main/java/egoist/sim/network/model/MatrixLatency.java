@@ -1,5 +1,7 @@
 package egoist.sim.network.model;
 
+import egoist.sim.network.synthetic.PeerLimit;
+import egoist.sim.network.synthetic.QuantileFunctions;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.RefusalException;
@@ -16,7 +18,6 @@ import egoist.sim.network.Place;
 import egoist.sim.network.Placement;
 import egoist.sim.network.model.MatrixPlacement.Series;
 import egoist.sim.random.SeedStreams;
-import egoist.sim.report.results.Link;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -254,7 +255,7 @@ final class MatrixLatency implements LatencyModel, LinkedPairs {
     @Override
     public int maxPeers() {
         return switch (choose) {
-            case "virtual" -> LatencyModels.MAX_PEERS;
+            case "virtual" -> PeerLimit.MAX_PEERS;
             case "first" -> first().size();
             default -> rows.count();
         };
@@ -262,7 +263,7 @@ final class MatrixLatency implements LatencyModel, LinkedPairs {
 
     @Override
     public Placement place(int peers, SeedStreams seeds) {
-        LatencyModels.requireRoom(peers);
+        PeerLimit.requireRoom(peers);
         if (peers > maxPeers()) {
             throw new RefusalException(tooMany(peers));
         }

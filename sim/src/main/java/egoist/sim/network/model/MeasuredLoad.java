@@ -1,5 +1,6 @@
 package egoist.sim.network.model;
 
+import egoist.sim.network.synthetic.PeerLimit;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -89,8 +90,8 @@ final class MeasuredLoad {
                     header = true;
                     continue;
                 }
-                if (count == LatencyModels.MAX_PEERS) {
-                    throw line.wrong("more than " + LatencyModels.MAX_PEERS + " lines");
+                if (count == PeerLimit.MAX_PEERS) {
+                    throw line.wrong("more than " + PeerLimit.MAX_PEERS + " lines");
                 }
                 loads = count == loads.length ? Arrays.copyOf(loads, count * 2) : loads;
                 loads[count] = load(line, column(line, count, header), factor);
@@ -234,8 +235,8 @@ final class MeasuredLoad {
                 traces[count] = samples(line, factor);
                 numbers += traces[count].length;
                 count++;
-                if (numbers > MAX_NUMBERS || count > LatencyModels.MAX_PEERS) {
-                    throw line.wrong("more than " + MAX_NUMBERS + " samples or " + LatencyModels.MAX_PEERS
+                if (numbers > MAX_NUMBERS || count > PeerLimit.MAX_PEERS) {
+                    throw line.wrong("more than " + MAX_NUMBERS + " samples or " + PeerLimit.MAX_PEERS
                             + " machines; that is too large a trace");
                 }
             }

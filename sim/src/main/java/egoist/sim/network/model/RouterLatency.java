@@ -1,5 +1,7 @@
 package egoist.sim.network.model;
 
+import egoist.sim.network.synthetic.PeerLimit;
+import egoist.sim.network.synthetic.QuantileFunctions;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.network.AccessLinks;
 import egoist.sim.network.LatencyModel;
@@ -45,12 +47,12 @@ final class RouterLatency implements LatencyModel {
 
     @Override
     public int maxPeers() {
-        return LatencyModels.MAX_PEERS;
+        return PeerLimit.MAX_PEERS;
     }
 
     @Override
     public Placement place(int peers, SeedStreams seeds) {
-        LatencyModels.requireRoom(peers);
+        PeerLimit.requireRoom(peers);
         SplitMix64 random = seeds.random("latency");
         RouterGraph graph = generator.generate(random);
         // The delay matrix covers only the routers on which peers are placed: row r belongs to the r-th router that

@@ -45,7 +45,7 @@ class MatrixLatencyTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
     void peersSitOnDifferentRowsAndHaveTheirDelays(long seed) throws IOException {
-        NetworkInstance network = SampleNetworks.instance("matrix", Map.of("file", identifyingMatrix(9)), 6, seed);
+        NetworkInstance network = NamedModels.instance("matrix", Map.of("file", identifyingMatrix(9)), 6, seed);
         int[] rows = network.rows();
         assertEquals(6, Arrays.stream(rows).distinct().count());
         for (int a = 0; a < 6; a++) {
@@ -58,7 +58,7 @@ class MatrixLatencyTest {
 
     @Test
     void everyRowIsDrawnAboutEquallyOften() throws IOException {
-        NetworkModels network = SampleNetworks.network("matrix", Map.of("file", identifyingMatrix(9)));
+        NetworkModels network = NamedModels.network("matrix", Map.of("file", identifyingMatrix(9)));
         int[] drawn = new int[9];
         for (long seed = 0; seed < 900; seed++) {
             for (int row : network.network(3, new SeedStreams(seed)).rows()) {
@@ -73,14 +73,14 @@ class MatrixLatencyTest {
     @Test
     void firstRowsComeInOrder() throws IOException {
         NetworkInstance network =
-                SampleNetworks.instance("matrix", Map.of("file", identifyingMatrix(9), "choose", "first"), 4, 1);
+                NamedModels.instance("matrix", Map.of("file", identifyingMatrix(9), "choose", "first"), 4, 1);
         assertArrayEquals(new int[] {0, 1, 2, 3}, network.rows());
     }
 
     @Test
     void virtualPeersShareRowsEvenlyAndAddAccessDelays() throws IOException {
         NetworkInstance network =
-                SampleNetworks.instance("matrix", Map.of("file", identifyingMatrix(5), "choose", "virtual"), 23, 1);
+                NamedModels.instance("matrix", Map.of("file", identifyingMatrix(5), "choose", "virtual"), 23, 1);
         int[] rows = network.rows();
         for (int row = 0; row < 5; row++) {
             int at = row;
@@ -98,7 +98,7 @@ class MatrixLatencyTest {
     @Test
     void badlyMeasuredRowsAreLeftOut() throws IOException {
         String file = write("gaps.csv", "0,1,2,nan\n1,0,3,nan\n2,3,0,nan\n4,4,4,0\n");
-        NetworkModels network = SampleNetworks.network("matrix", Map.of("file", file));
+        NetworkModels network = NamedModels.network("matrix", Map.of("file", file));
         assertEquals(3, network.latency().maxPeers());
         NetworkInstance instance = network.network(3, new SeedStreams(1));
         assertEquals(
@@ -120,7 +120,7 @@ class MatrixLatencyTest {
     @Test
     void unmeasuredLinksCannotBeChosenUnderAnyMetric() throws IOException {
         String file = write("gaps.csv", "0,1,2,nan\n1,0,3,nan\n2,3,0,nan\n4,4,4,0\n");
-        NetworkInstance network = SampleNetworks.instance("matrix", Map.of("file", file, "choose", "first"), 4, 1);
+        NetworkInstance network = NamedModels.instance("matrix", Map.of("file", file, "choose", "first"), 4, 1);
         assertEquals(-1, network.delayMicros(0, 3, 0));
         assertEquals(-1, network.oneWayMicros(0, 3, 77));
         assertEquals(2000, network.delayMicros(3, 0, 0));
@@ -138,12 +138,12 @@ class MatrixLatencyTest {
         String file = write("gaps.csv", "0,1,2,nan\n1,0,3,nan\n2,3,0,nan\n4,4,4,0\n");
         assertEquals(
                 4,
-                SampleNetworks.network("matrix", Map.of("file", file, "coverage", 0))
+                NamedModels.network("matrix", Map.of("file", file, "coverage", 0))
                         .latency()
                         .maxPeers());
         assertEquals(
                 3,
-                SampleNetworks.network("matrix", Map.of("file", file, "coverage", 1))
+                NamedModels.network("matrix", Map.of("file", file, "coverage", 1))
                         .latency()
                         .maxPeers());
     }
@@ -151,8 +151,8 @@ class MatrixLatencyTest {
     @Test
     void ofHostsTooCloseToEachOtherOnlyTheFirstIsUsed() throws IOException {
         String file = write("near.csv", "0,9,1,9,9\n9,0,9,9,9\n9,9,0,9,1\n9,1,9,0,9\n9,9,9,9,0\n");
-        NetworkModels all = SampleNetworks.network("matrix", Map.of("file", file, "kind", "one-way"));
-        NetworkModels apart = SampleNetworks.network("matrix", Map.of("file", file, "kind", "one-way", "apart", "2ms"));
+        NetworkModels all = NamedModels.network("matrix", Map.of("file", file, "kind", "one-way"));
+        NetworkModels apart = NamedModels.network("matrix", Map.of("file", file, "kind", "one-way", "apart", "2ms"));
         assertEquals(5, all.latency().maxPeers());
         assertEquals(3, apart.latency().maxPeers(), "the third is near the first, the fourth near the second");
         for (long seed = 0; seed < 20; seed++) {
@@ -171,13 +171,13 @@ class MatrixLatencyTest {
         write("s-9.csv", "0,2\n2,0\n");
         write("s-11.csv", "0,4\n4,0\n");
         Map<String, Object> all = Map.of("file", first, "last", 12, "period", "10s", "choose", "first");
-        NetworkInstance network = SampleNetworks.instance("snapshots", all, 2, 1);
+        NetworkInstance network = NamedModels.instance("snapshots", all, 2, 1);
         assertEquals(
                 List.of("snapshot s-10.csv is missing and is skipped", "snapshot s-12.csv is missing and is skipped"),
                 network.notes());
         assertEquals(2000, network.delayMicros(0, 1, 20_000_000));
         NetworkInstance untilGap =
-                SampleNetworks.instance("snapshots", Map.of("file", first, "period", "10s", "choose", "first"), 2, 1);
+                NamedModels.instance("snapshots", Map.of("file", first, "period", "10s", "choose", "first"), 2, 1);
         assertEquals(List.of(), untilGap.notes());
         assertEquals(500, untilGap.delayMicros(0, 1, 20_000_000));
     }
@@ -185,7 +185,7 @@ class MatrixLatencyTest {
     @Test
     void stackedSnapshotsFollowEachOther() throws IOException {
         String file = write("stack.csv", "0,1\n1,0\n0,2\n2,0\n0,3\n3,0\n");
-        NetworkInstance network = SampleNetworks.instance("snapshots", Map.of("file", file, "period", "10s"), 2, 1);
+        NetworkInstance network = NamedModels.instance("snapshots", Map.of("file", file, "period", "10s"), 2, 1);
         assertEquals(500, network.delayMicros(0, 1, 9_999_999));
         assertEquals(1000, network.delayMicros(0, 1, 10_000_000));
         assertEquals(1500, network.delayMicros(0, 1, 29_999_999));
@@ -217,7 +217,7 @@ class MatrixLatencyTest {
             String file = write("c.csv", content);
             assertThrows(NetworkDataException.class, () -> entry.create(Map.of("file", file)), content);
         }
-        NetworkInstance network = SampleNetworks.instance(
+        NetworkInstance network = NamedModels.instance(
                 "coordinates", Map.of("file", write("c.csv", "x_ms,y_ms\n-3,0\n0,-4\n"), "choose", "first"), 2, 1);
         assertEquals(2500, network.delayMicros(0, 1, 0));
     }
@@ -226,13 +226,13 @@ class MatrixLatencyTest {
     void labelsBesideAMatrixNameItsRows() throws IOException {
         String file = write("net-2-avg.csv", "0,1\n1,0\n");
         write("net-2.nodes.csv", "index,site,lat,lon\n1,\"Here, there\",10.5,-20\n0,London,,\n");
-        NetworkInstance network = SampleNetworks.instance("matrix", Map.of("file", file, "choose", "first"), 2, 1);
+        NetworkInstance network = NamedModels.instance("matrix", Map.of("file", file, "choose", "first"), 2, 1);
         assertEquals(new Place("Here, there", 10.5, -20), network.place(1));
         assertEquals("London", network.place(0).name());
         write("net-2.nodes.csv", "index,site\n7,x\n0,y\n");
         assertEquals(
                 "",
-                SampleNetworks.instance("matrix", Map.of("file", file), 2, 1)
+                NamedModels.instance("matrix", Map.of("file", file), 2, 1)
                         .place(0)
                         .name(),
                 "labels of a larger network");

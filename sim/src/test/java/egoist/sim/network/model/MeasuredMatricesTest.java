@@ -3,6 +3,8 @@ package egoist.sim.network.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.network.synthetic.SampleNetworks;
+import egoist.sim.network.synthetic.JitterModels;
 import egoist.sim.PublicData;
 import egoist.sim.data.ReadOptions;
 import egoist.sim.network.LoadModel;
@@ -42,7 +44,7 @@ class MeasuredMatricesTest {
     void haveTheirPublishedFigures(
             String file, int rows, String kind, double min, double median, double p99, double tiv, double missing) {
         String path = PublicData.file(file + ".csv.gz");
-        NetworkInstance network = SampleNetworks.instance(
+        NetworkInstance network = NamedModels.instance(
                 "matrix", Map.of("file", path, "kind", kind, "choose", "first", "coverage", 0), rows, 1);
         int[][] delays = SampleNetworks.delays(network);
         double scale = kind.equals("rtt") ? 1 : 0.5;
@@ -61,7 +63,7 @@ class MeasuredMatricesTest {
     @Test
     void subsetsAreDrawnAmongRowsThatAreMeasuredWell() {
         NetworkModels network =
-                SampleNetworks.network("matrix", Map.of("file", PublicData.file("ripe-country-2025-173-avg.csv.gz")));
+                NamedModels.network("matrix", Map.of("file", PublicData.file("ripe-country-2025-173-avg.csv.gz")));
         for (long seed = 1; seed <= 5; seed++) {
             NetworkInstance instance = network.network(50, new SeedStreams(seed));
             assertEquals(50, Arrays.stream(instance.rows()).distinct().count(), "seed " + seed);
@@ -81,7 +83,7 @@ class MeasuredMatricesTest {
     @Test
     void rowsOfAMatrixKnowTheirCities() {
         String path = PublicData.file("wondernetwork-2018-242-avg.csv.gz");
-        NetworkInstance network = SampleNetworks.instance("matrix", Map.of("file", path, "choose", "first"), 242, 1);
+        NetworkInstance network = NamedModels.instance("matrix", Map.of("file", path, "choose", "first"), 242, 1);
         assertEquals("Adelaide", network.place(0).name());
         assertEquals(-34.93, network.place(0).latitudeDegrees(), 0.1);
         long located = 0;
@@ -95,8 +97,8 @@ class MeasuredMatricesTest {
     void snapshotsFollowEachOther() {
         String first = PublicData.file("planetlab-490-t01.csv.gz");
         Map<String, Object> three = new HashMap<>(Map.of("file", first, "last", 3, "period", "1h", "choose", "first"));
-        NetworkInstance network = SampleNetworks.instance("snapshots", three, 490, 1);
-        NetworkInstance second = SampleNetworks.instance(
+        NetworkInstance network = NamedModels.instance("snapshots", three, 490, 1);
+        NetworkInstance second = NamedModels.instance(
                 "matrix", Map.of("file", PublicData.file("planetlab-490-t02.csv.gz"), "choose", "first"), 490, 1);
         long hour = 3_600_000_000L;
         for (int peer = 1; peer < 490; peer++) {
@@ -104,14 +106,14 @@ class MeasuredMatricesTest {
             assertEquals(network.delayMicros(0, peer, 0), network.delayMicros(0, peer, 3 * hour));
         }
         three.put("after", "hold");
-        NetworkInstance held = SampleNetworks.instance("snapshots", three, 490, 1);
+        NetworkInstance held = NamedModels.instance("snapshots", three, 490, 1);
         assertEquals(network.delayMicros(0, 1, 2 * hour), held.delayMicros(0, 1, 99 * hour));
     }
 
     @Test
     void coordinatesHaveTheirPublishedFigures() {
         String path = PublicData.file("king-1740-vivaldi2d-coords.csv.gz");
-        int[][] delays = SampleNetworks.delays(SampleNetworks.instance("coordinates", Map.of("file", path), 1740, 1));
+        int[][] delays = SampleNetworks.delays(NamedModels.instance("coordinates", Map.of("file", path), 1740, 1));
         double[] millis = SampleNetworks.roundTripsMillis(delays);
         assertEquals(152, SampleNetworks.quantile(millis, 0.5), 1.5);
         assertEquals(690, SampleNetworks.quantile(millis, 0.99), 7);
@@ -154,7 +156,7 @@ class MeasuredMatricesTest {
                 .get("trace")
                 .create(Map.of("file", PublicData.file("planetlab-cpu-20110303.csv.gz")));
         Placement placement =
-                SampleNetworks.network("euclidean", Map.of()).latency().place(1052, new SeedStreams(1));
+                NamedModels.network("euclidean", Map.of()).latency().place(1052, new SeedStreams(1));
         LoadModel.Loads loads = trace.start(placement, new SeedStreams(1));
         double sum = 0;
         for (int peer = 0; peer < 1052; peer++) {

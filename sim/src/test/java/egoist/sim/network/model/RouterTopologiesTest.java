@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.network.synthetic.SampleNetworks;
 import egoist.sim.network.NetworkInstance;
 import egoist.sim.random.SeedStreams;
 import java.util.Arrays;
@@ -19,7 +20,7 @@ class RouterTopologiesTest {
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void shortestPathsLeaveNoDetourToGain(long seed) {
         for (String model : new String[] {"transit-stub", "barabasi-albert"}) {
-            int[][] delays = SampleNetworks.delays(SampleNetworks.instance(model, Map.of(), 60, seed));
+            int[][] delays = SampleNetworks.delays(NamedModels.instance(model, Map.of(), 60, seed));
             assertEquals(0, SampleNetworks.triangleViolations(delays), 0.0, model + ", seed " + seed);
             assertEquals(0, SampleNetworks.asymmetry(delays), 0.0, model + ", seed " + seed);
             for (int[] row : delays) {
@@ -69,7 +70,7 @@ class RouterTopologiesTest {
 
     @Test
     void morePeersThanRoutersShareThem() {
-        NetworkInstance network = SampleNetworks.instance("barabasi-albert", Map.of("routers", 10), 35, 1);
+        NetworkInstance network = NamedModels.instance("barabasi-albert", Map.of("routers", 10), 35, 1);
         int[][] delays = SampleNetworks.delays(network);
         assertTrue(delays[0][10] > 0);
         assertEquals(34, network.rows()[34]);

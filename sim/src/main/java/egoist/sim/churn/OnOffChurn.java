@@ -1,9 +1,7 @@
-package egoist.sim.churn.model;
+package egoist.sim.churn;
 
+import org.apache.commons.math3.special.Gamma;
 import egoist.protocol.random.SplitMix64;
-import egoist.sim.churn.ChurnEvent;
-import egoist.sim.churn.ChurnModel;
-import egoist.sim.churn.ChurnRate;
 import egoist.sim.random.SeedStreams;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,12 +17,26 @@ import java.util.List;
  * @param crashes the share of departures that are crashes, 0 to 1
  * @param beginMicros the time before which no peer departs
  */
-record OnOffChurn(Lengths sessions, Lengths absences, double crashes, long beginMicros) implements ChurnModel {
+public record OnOffChurn(Lengths sessions, Lengths absences, double crashes, long beginMicros) implements ChurnModel {
     /** A distribution of durations. */
     @FunctionalInterface
-    interface Lengths {
+    public interface Lengths {
         /** Maps a uniform random number in (0, 1] to a duration in microseconds. */
         double micros(double uniform);
+    }
+
+    public static Lengths exponential(long meanMicros) {
+        return uniform -> -meanMicros * StrictMath.log(uniform);
+    }
+
+    public static Lengths pareto(long meanMicros, double shape) {
+        double smallest = meanMicros * (shape - 1) / shape;
+        return uniform -> smallest * StrictMath.pow(uniform, -1 / shape);
+    }
+
+    public static Lengths weibull(long meanMicros, double shape) {
+        double scale = meanMicros / Gamma.gamma(1 + 1 / shape);
+        return uniform -> scale * StrictMath.pow(-StrictMath.log(uniform), 1 / shape);
     }
 
     @Override

@@ -1,4 +1,4 @@
-package egoist.sim.network.model;
+package egoist.sim.network.synthetic;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.sim.network.AccessLinks;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * between their points, plus the delay of each peer's access link. Delays are computed on demand, so memory use is
  * linear in the number of peers.
  */
-final class CoordinatePlacement implements Placement, Proximity.Indexed, Nodes.Source, AccessLinks {
+public final class CoordinatePlacement implements Placement, Proximity.Indexed, Nodes.Source, AccessLinks {
     private final double[][] axes;
     private final int[] accessMicros;
     private final int @Nullable [] rows;
@@ -25,7 +25,7 @@ final class CoordinatePlacement implements Placement, Proximity.Indexed, Nodes.S
      * @param accessMicros the one-way delay between each peer and its point
      * @param rows the row of the data file for each peer; null to use the peer's id
      */
-    CoordinatePlacement(double[][] axes, int[] accessMicros, int @Nullable [] rows, Nodes nodes) {
+    public CoordinatePlacement(double[][] axes, int[] accessMicros, int @Nullable [] rows, Nodes nodes) {
         this.axes = axes;
         this.accessMicros = accessMicros;
         this.rows = rows;

@@ -1,4 +1,4 @@
-package egoist.sim.network.model;
+package egoist.sim.network.synthetic;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

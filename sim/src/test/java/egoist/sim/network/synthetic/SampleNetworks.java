@@ -1,5 +1,9 @@
-package egoist.sim.network.model;
+package egoist.sim.network.synthetic;
 
+import java.util.function.Function;
+import egoist.protocol.parameter.Registry;
+import egoist.protocol.parameter.Parameters;
+import egoist.protocol.parameter.Parameter;
 import egoist.sim.network.LatencyModel;
 import egoist.sim.network.NetworkInstance;
 import egoist.sim.network.NetworkModels;
@@ -13,21 +17,23 @@ import java.util.SplittableRandom;
 public final class SampleNetworks {
     private SampleNetworks() {}
 
-    public static NetworkModels network(String latency, Map<String, ?> parameters) {
-        return network(LatencyModels.registry().get(latency).create(parameters));
-    }
-
-    static NetworkModels network(LatencyModel latency) {
+    /** Returns a latency model together with the default models of the hosts, and without jitter. */
+    public static NetworkModels network(LatencyModel latency) {
         return new NetworkModels(
                 latency,
                 JitterModels.registry().get("none").create(Map.of()),
-                LoadModels.registry().get("synthetic").create(Map.of()),
-                BandwidthModels.registry().get("synthetic").create(Map.of()),
+                create(SyntheticLoad.PARAMETERS, SyntheticLoad::new, Map.of()),
+                create(SyntheticBandwidth.PARAMETERS, SyntheticBandwidth::new, Map.of()),
                 0);
     }
 
-    public static NetworkInstance instance(String latency, Map<String, ?> parameters, int peers, long seed) {
-        return network(latency, parameters).network(peers, new SeedStreams(seed));
+    public static NetworkInstance geographic(Map<String, ?> values, int peers, long seed) {
+        return network(create(GeographicLatency.PARAMETERS, GeographicLatency::new, values))
+                .network(peers, new SeedStreams(seed));
+    }
+
+    private static <T> T create(List<Parameter> parameters, Function<Parameters, T> model, Map<String, ?> values) {
+        return new Registry<T>("model").add("sample", "for a test", parameters, model).get("sample").create(values);
     }
 
     /** Returns all one-way delays; the diagonal and missing pairs are -1. */
@@ -53,7 +59,7 @@ public final class SampleNetworks {
         return sorted[(int) Math.min(sorted.length - 1, share * sorted.length)];
     }
 
-    static double quantile(List<Double> sorted, double share) {
+    public static double quantile(List<Double> sorted, double share) {
         return sorted.get((int) Math.min(sorted.size() - 1, share * sorted.size()));
     }
 

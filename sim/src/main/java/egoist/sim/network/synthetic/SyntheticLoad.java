@@ -1,4 +1,4 @@
-package egoist.sim.network.model;
+package egoist.sim.network.synthetic;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.parameter.Parameter;
@@ -18,8 +18,8 @@ import java.util.List;
  * <p>The defaults follow the CPU use of virtual machines in the PlanetLab testbed on 3 March 2011. The median machine
  * used 6.8 % of a processor on average; the 10th percentile was 1.4 %, and the 90th 34 %.
  */
-final class SyntheticLoad implements LoadModel {
-    static final List<Parameter> PARAMETERS = List.of(
+public final class SyntheticLoad implements LoadModel {
+    public static final List<Parameter> PARAMETERS = List.of(
             Parameter.number("median", 0.06, 0.001, 1000, "load of the median peer (1 = one busy processor)"),
             Parameter.number(
                     "spread",
@@ -37,7 +37,7 @@ final class SyntheticLoad implements LoadModel {
     private final long[] bursts;
     private final long stepMicros;
 
-    SyntheticLoad(Parameters parameters) {
+    public SyntheticLoad(Parameters parameters) {
         this.median = parameters.number("median");
         this.spread = parameters.number("spread");
         this.bursts = QuantileFunctions.logLogisticTable(parameters.number("bursts"));

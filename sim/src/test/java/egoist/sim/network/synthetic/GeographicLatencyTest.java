@@ -1,9 +1,11 @@
-package egoist.sim.network;
+package egoist.sim.network.synthetic;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import egoist.sim.network.model.SampleNetworks;
+import egoist.sim.network.NetworkInstance;
+import egoist.sim.network.City;
+import egoist.sim.network.Cities;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -17,7 +19,7 @@ class GeographicLatencyTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void looksLikeMeasuredMatrices(long seed) {
-        int[][] delays = SampleNetworks.delays(SampleNetworks.instance("geographic", Map.of(), 250, seed));
+        int[][] delays = SampleNetworks.delays(SampleNetworks.geographic(Map.of(), 250, seed));
         double[] millis = SampleNetworks.roundTripsMillis(delays);
         // The measured 1st, 25th, 50th, 75th and 99th percentiles of the round trip are 6, 59, 135, 202 and 413 ms for
         // PlanetLab, and 9, 77, 143, 217 and 442 ms for WonderNetwork.
@@ -35,14 +37,14 @@ class GeographicLatencyTest {
     void smallNetworksHaveDetoursWorthTakingToo(long seed) {
         // Small samples vary: in random 50-node subsets of the PlanetLab matrix, 4 to 8 % of the triples violate the
         // triangle inequality.
-        int[][] delays = SampleNetworks.delays(SampleNetworks.instance("geographic", Map.of(), 50, seed));
+        int[][] delays = SampleNetworks.delays(SampleNetworks.geographic(Map.of(), 50, seed));
         between(0.02, 0.08, SampleNetworks.triangleViolations(delays), "triangle violations", seed);
     }
 
     @Test
     void straightLinesHaveNoTriangleViolations() {
         Map<String, Object> straight = Map.of("inflation", 0, "detours", 0, "asymmetry", 0, "access", "0us");
-        NetworkInstance network = SampleNetworks.instance("geographic", straight, 120, 4);
+        NetworkInstance network = SampleNetworks.geographic(straight, 120, 4);
         int[][] delays = SampleNetworks.delays(network);
         between(0, 0.001, SampleNetworks.triangleViolations(delays), "triangle violations", 4);
         assertEquals(0, SampleNetworks.asymmetry(delays));
@@ -65,7 +67,7 @@ class GeographicLatencyTest {
     void thePaperMixIsMostlyNorthAmerican() {
         Map<String, String> regionOf = new HashMap<>();
         Cities.NETWORK.all().forEach(city -> regionOf.put(city.name(), city.region()));
-        NetworkInstance network = SampleNetworks.instance("geographic", Map.of("mix", "egoist-2008"), 5000, 2);
+        NetworkInstance network = SampleNetworks.geographic(Map.of("mix", "egoist-2008"), 5000, 2);
         Map<String, Integer> counts = new HashMap<>();
         for (int peer = 0; peer < network.peers(); peer++) {
             counts.merge(regionOf.get(network.place(peer).name()), 1, Integer::sum);
@@ -93,7 +95,7 @@ class GeographicLatencyTest {
 
     @Test
     void tenThousandPeersNeedNoQuadraticMemory() {
-        NetworkInstance network = SampleNetworks.instance("geographic", Map.of(), 10_000, 1);
+        NetworkInstance network = SampleNetworks.geographic(Map.of(), 10_000, 1);
         int[] row = new int[10_000];
         network.delayRow(9_999, 0, row);
         assertEquals(-1, row[9_999]);

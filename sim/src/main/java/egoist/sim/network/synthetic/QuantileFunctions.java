@@ -1,4 +1,4 @@
-package egoist.sim.network.model;
+package egoist.sim.network.synthetic;
 
 import egoist.protocol.random.SplitMix64;
 import java.util.Map;
@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * random values, such as delays. It can also precompute a function as a lookup table, for code that needs a value for
  * every message. All calculations use {@code StrictMath}, so the results are the same on every machine.
  */
-final class QuantileFunctions {
+public final class QuantileFunctions {
     /** The number of entries in a lookup table of a quantile function. The last entry is the quantile 1 - 1/8192. */
     private static final int TABLE = 4096;
 
@@ -37,7 +37,7 @@ final class QuantileFunctions {
      * The spread (the shape parameter of the log-logistic distribution) of access delays, for latency models that have
      * no setting for the spread.
      */
-    static final double ACCESS_SPREAD = 0.6;
+    public static final double ACCESS_SPREAD = 0.6;
 
     /** The tables of {@link #logLogisticTable} by spread. Each point of a sweep creates its own models. */
     private static final Map<Double, long[]> LOG_LOGISTIC_TABLES = new ConcurrentHashMap<>();
@@ -101,7 +101,7 @@ final class QuantileFunctions {
      * Draws log-logistic one-way access delays for the peers: 90 % are below 9^spread times the median and 99 % below
      * 99^spread times. None exceeds {@link #MAX_ACCESS_MICROS}.
      */
-    static int[] accessMicros(long medianMicros, double spread, int peers, SplitMix64 random) {
+    public static int[] accessMicros(long medianMicros, double spread, int peers, SplitMix64 random) {
         int[] access = new int[peers];
         for (int peer = 0; peer < peers; peer++) {
             double u = random.nextDouble(0x1.0p-20, 1 - 0x1.0p-20);

@@ -1,4 +1,4 @@
-package egoist.sim.network.model;
+package egoist.sim.network.synthetic;
 
 import egoist.protocol.parameter.Registry;
 import egoist.sim.network.JitterModel;

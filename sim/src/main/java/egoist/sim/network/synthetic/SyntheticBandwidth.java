@@ -1,4 +1,4 @@
-package egoist.sim.network.model;
+package egoist.sim.network.synthetic;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.parameter.Parameter;
@@ -16,8 +16,8 @@ import java.util.List;
  * are independent for each pair and direction, so a detour through a third peer can have more bandwidth than the direct
  * path.
  */
-final class SyntheticBandwidth implements BandwidthModel {
-    static final List<Parameter> PARAMETERS = List.of(
+public final class SyntheticBandwidth implements BandwidthModel {
+    public static final List<Parameter> PARAMETERS = List.of(
             Parameter.number("access-mbps", 100.0, 0.1, 1_000_000, "capacity of the median up- or downlink in Mbit/s"),
             Parameter.number(
                     "access-spread",
@@ -43,7 +43,7 @@ final class SyntheticBandwidth implements BandwidthModel {
     private final long[] left;
     private final long holdMicros;
 
-    SyntheticBandwidth(Parameters parameters) {
+    public SyntheticBandwidth(Parameters parameters) {
         this.accessKbps = parameters.number("access-mbps") * 1000;
         this.accessSpread = parameters.number("access-spread");
         this.pathKbps = parameters.number("path-mbps") * 1000;

@@ -1,4 +1,4 @@
-package egoist.sim.network.model;
+package egoist.sim.network.synthetic;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.parameter.Parameter;
@@ -31,8 +31,8 @@ import java.util.List;
  * additional detour in one or both directions. Memory use is linear in the number of peers.
  * {@code scenarios/findings/validation.md} compares the resulting delays with measured ones.
  */
-final class GeographicLatency implements LatencyModel {
-    static final List<Parameter> PARAMETERS = List.of(
+public final class GeographicLatency implements LatencyModel {
+    public static final List<Parameter> PARAMETERS = List.of(
             Parameter.choice(
                     "mix",
                     "world",
@@ -88,7 +88,7 @@ final class GeographicLatency implements LatencyModel {
     private final long[] bothWays;
     private final long[] oneWay;
 
-    GeographicLatency(Parameters parameters) {
+    public GeographicLatency(Parameters parameters) {
         this.cumulated = CityMix.cumulated(cities, parameters.choice("mix"));
         this.accessMicros = parameters.micros("access");
         this.accessSpread = parameters.number("access-spread");
@@ -105,12 +105,12 @@ final class GeographicLatency implements LatencyModel {
 
     @Override
     public int maxPeers() {
-        return LatencyModels.MAX_PEERS;
+        return PeerLimit.MAX_PEERS;
     }
 
     @Override
     public Placement place(int peers, SeedStreams seeds) {
-        LatencyModels.requireRoom(peers);
+        PeerLimit.requireRoom(peers);
         SplitMix64 random = seeds.random("latency");
         int[] city = new int[peers];
         for (int peer = 0; peer < peers; peer++) {
