@@ -20,8 +20,15 @@
     <module>.format.pom.xml</module>
     <module>protocol</module>
     <module>protocol/common</module>
+    <module>sim/engine</module>
+    <module>sim/data</module>
+    <module>sim/experiment</module>
+    <module>sim/report</module>
     <module>sim</module>
     <module>sim/spark</module>
+    <module>node/overlay</module>
+    <module>node/streams</module>
+    <module>node/messages</module>
     <module>node</module>
     <module>sim/live</module>
     <module>benchmarks</module>
@@ -41,6 +48,8 @@
     <protobuf.version>4.36.2</protobuf.version>
     <jackson.version>3.2.4</jackson.version>
     <shade.skip>false</shade.skip><!-- the launcher builds sim/live while the simulator runs from its jar -->
+    <library.sources>false</library.sources>
+    <library.sourcepath>${project.build.sourceDirectory}</library.sourcepath><!-- sim and node add those of their parts -->
     <checks.phase>validate</checks.phase><!-- "none" saves the time to load a plugin, which skipping it does not -->
     <modes.phase>prepare-package</modes.phase>
     <!-- The phase test skips the modules without quick tests: benchmarks, sim/spark and the archive. -->
@@ -136,6 +145,12 @@
         <groupId>org.immutables</groupId>
         <artifactId>value-annotations</artifactId>
         <version>${immutables.version}</version>
+        <scope>provided</scope>
+      </dependency>
+      <dependency><!-- @GuardedBy, checked by Error Prone; not needed at run time -->
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>${errorprone.version}</version>
         <scope>provided</scope>
       </dependency>
       <dependency><!-- wire format: documented, evolvable, no parser of our own -->
@@ -725,6 +740,9 @@
     </profile>
     <profile><!-- ./mvnw -Plibrary -DskipTests install: with sources and documentation, as repositories want artifacts -->
       <id>library</id>
+      <properties>
+        <library.sources>true</library.sources>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -780,6 +798,7 @@
             </executions>
             <configuration>
               <notimestamp>true</notimestamp>
+              <sourcepath>${library.sourcepath}</sourcepath>
               <sourceFileIncludes>${supported}</sourceFileIncludes>
               <!-- The module's other types come from its jar: javadoc 17 crashes if it has to find them among the sources. -->
               <legacyMode>true</legacyMode>
@@ -885,6 +904,12 @@
             </properties>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excluded},${test.exclude.slow}</excludedGroups>
+            <!-- The tests' key stores need no protection, and the JDK's 10,000 rounds would dominate tests of certificates. -->
+            <systemPropertyVariables>
+              <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
+              <keystore.pkcs12.certPbeIterationCount>1</keystore.pkcs12.certPbeIterationCount>
+              <keystore.pkcs12.macIterationCount>1</keystore.pkcs12.macIterationCount>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <EGOIST_DATA_MIRROR>off</EGOIST_DATA_MIRROR><!-- no test downloads a data set by accident -->
@@ -945,6 +970,12 @@
                   <exclude>module-info.class</exclude>
                 </excludes>
               </filter>
+              <filter><!-- the parts of sim and node repeat its licence -->
+                <artifact>egoist:egoist-*-*</artifact>
+                <excludes>
+                  <exclude>META-INF/LICENSE</exclude>
+                </excludes>
+              </filter>
             </filters>
             <transformers>
               <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
@@ -975,6 +1006,9 @@
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>3.10.2</version>
+          <configuration>
+            <protocVersion>${protobuf.version}</protocVersion>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.pitest</groupId>

@@ -13,20 +13,33 @@
 
   <properties>
     <module.name>egoist.node</module.name>
+    <library.sourcepath>${project.basedir}/src/main/java;${project.basedir}/overlay/src/main/java;${project.basedir}/streams/src/main/java;${project.basedir}/messages/src/main/java</library.sourcepath>
     <test.forks>${test.node.forks}</test.forks>
     <test.parallel>false</test.parallel>
   </properties>
 
   <dependencies>
-    <dependency><!-- @GuardedBy, checked by Error Prone; not needed at run time -->
-      <groupId>com.google.errorprone</groupId>
-      <artifactId>error_prone_annotations</artifactId>
-      <version>${errorprone.version}</version>
-      <scope>provided</scope>
+    <dependency>
+      <groupId>egoist</groupId>
+      <artifactId>egoist-node-streams</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>egoist</groupId>
-      <artifactId>egoist-common</artifactId>
+      <artifactId>egoist-node-messages</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -68,15 +81,31 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
-    <dependency><!-- the store of durable messages: SQLite's recovery after a power cut is proven, unlike that of a format of our own -->
-      <groupId>org.xerial</groupId>
-      <artifactId>sqlite-jdbc</artifactId>
-      <version>3.53.4.0</version>
-    </dependency>
-    <dependency><!-- MQTT's packets: a maintained parser instead of our own. The node uses neither Netty's sockets nor its threads. -->
+    <dependency><!-- for the command's MQTT listener -->
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-mqtt</artifactId>
-      <optional>true</optional><!-- for the command; a node that a program embeds has no MQTT listener -->
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>egoist</groupId>
+      <artifactId>egoist-node-overlay</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>egoist</groupId>
+      <artifactId>egoist-node-streams</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>egoist</groupId>
+      <artifactId>egoist-node-messages</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency><!-- an MQTT client that shares no code with the listener -->
       <groupId>org.eclipse.paho</groupId>
@@ -88,32 +117,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>io.github.ascopes</groupId>
-        <artifactId>protobuf-maven-plugin</artifactId>
-        <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- The tests' key stores need no protection, and the JDK's 10,000 rounds would dominate tests of certificates. -->
-          <systemPropertyVariables>
-            <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
-            <keystore.pkcs12.certPbeIterationCount>1</keystore.pkcs12.certPbeIterationCount>
-            <keystore.pkcs12.macIterationCount>1</keystore.pkcs12.macIterationCount>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -223,7 +226,43 @@
               </transformers>
             </configuration>
           </execution>
+          <execution><!-- the artifact that is installed contains its parts, and its pom names their libraries -->
+            <id>library</id>
+            <phase>post-integration-test</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <artifactSet>
+                <includes>
+                  <include>egoist:egoist-node-*</include>
+                </includes>
+              </artifactSet>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <createSourcesJar>${library.sources}</createSourcesJar>
+              <createDependencyReducedPom>true</createDependencyReducedPom>
+              <dependencyReducedPomLocation>${project.build.directory}/library.pom</dependencyReducedPomLocation>
+              <promoteTransitiveDependencies>true</promoteTransitiveDependencies>
+              <filters combine.self="override">
+                <filter>
+                  <artifact>egoist:egoist-node-*</artifact>
+                  <excludes>
+                    <exclude>META-INF/LICENSE</exclude>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers combine.self="override"/>
+            </configuration>
+          </execution>
         </executions>
+      </plugin>
+      <plugin><!-- the jar of an earlier build may contain outdated parts -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <forceCreation>true</forceCreation>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -13,12 +13,14 @@
 
   <properties>
     <module.name>egoist.sim</module.name>
+    <library.sourcepath>${project.basedir}/src/main/java;${project.basedir}/engine/src/main/java;${project.basedir}/data/src/main/java;${project.basedir}/experiment/src/main/java;${project.basedir}/report/src/main/java</library.sourcepath>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>egoist</groupId>
-      <artifactId>egoist-common</artifactId>
+      <artifactId>egoist-sim-report</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -34,44 +36,38 @@
     </dependency>
     <dependency>
       <groupId>org.jgrapht</groupId>
-      <artifactId>jgrapht-io</artifactId>
+      <artifactId>jgrapht-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.dhatim</groupId>
-      <artifactId>fastexcel-reader</artifactId>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
+      <groupId>egoist</groupId>
+      <artifactId>egoist-sim-engine</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>commons-io</groupId>
-      <artifactId>commons-io</artifactId>
+      <groupId>egoist</groupId>
+      <artifactId>egoist-sim-data</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.webjars</groupId>
-      <artifactId>echarts</artifactId>
-      <optional>true</optional><!-- our jar has the one file that is needed -->
+      <groupId>egoist</groupId>
+      <artifactId>egoist-sim-experiment</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>de.erichseifert.vectorgraphics2d</groupId>
-      <artifactId>VectorGraphics2D</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pdfbox</groupId>
-      <artifactId>pdfbox</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>de.rototor.pdfbox</groupId>
-      <artifactId>graphics2d</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.esotericsoftware.kryo</groupId>
-      <artifactId>kryo5</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.code-intelligence</groupId>
-      <artifactId>jazzer</artifactId>
+      <groupId>egoist</groupId>
+      <artifactId>egoist-sim-report</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -137,29 +133,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin><!-- the report embeds one file of the 47 MB of ECharts -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>charts</id>
-            <phase>process-classes</phase><!-- before the tests, because those of the modules above write reports too -->
-            <goals>
-              <goal>unpack-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeArtifactIds>echarts</includeArtifactIds>
-              <includes>**/echarts.min.js</includes>
-              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-              <overWriteReleases>true</overWriteReleases>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin><!-- sets the modes of all files; its place is behind what adds some in the same phase -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
@@ -209,7 +182,6 @@
               </extraJars>
               <artifactSet>
                 <excludes>
-                  <exclude>org.webjars:echarts</exclude>
                   <exclude>*:jackson-annotations</exclude>
                   <exclude>*:jackson-databind</exclude>
                 </excludes>
@@ -234,7 +206,43 @@
               </transformers>
             </configuration>
           </execution>
+          <execution><!-- the artifact that is installed contains its parts, and its pom names their libraries -->
+            <id>library</id>
+            <phase>post-integration-test</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <artifactSet>
+                <includes>
+                  <include>egoist:egoist-sim-*</include>
+                </includes>
+              </artifactSet>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <createSourcesJar>${library.sources}</createSourcesJar>
+              <createDependencyReducedPom>true</createDependencyReducedPom>
+              <dependencyReducedPomLocation>${project.build.directory}/library.pom</dependencyReducedPomLocation>
+              <promoteTransitiveDependencies>true</promoteTransitiveDependencies>
+              <filters combine.self="override">
+                <filter>
+                  <artifact>egoist:egoist-sim-*</artifact>
+                  <excludes>
+                    <exclude>META-INF/LICENSE</exclude>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers combine.self="override"/>
+            </configuration>
+          </execution>
         </executions>
+      </plugin>
+      <plugin><!-- the jar of an earlier build may contain outdated parts -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <forceCreation>true</forceCreation>
+        </configuration>
       </plugin>
     </plugins>
   </build>
