@@ -2,8 +2,11 @@ package egoist.sim.store;
 
 import egoist.io.Sha256;
 import egoist.protocol.fullview.Peer;
+import egoist.sim.data.DataFile;
+import egoist.sim.engine.Simulator;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.realtime.LiveDriver;
+import egoist.sim.report.Summary;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -32,6 +35,17 @@ public final class Build {
     static final Pattern RESULT_CLASSES = Pattern.compile(
             "(egoist/(protocol|sim)/(?!cli/|run/|spark/|report/(?!csv/)[a-z]+/)|org/jgrapht/|org/apache/commons/math3/).*\\.class");
 
+    /** One class from each module or library that has such files. Outside the packaged jars, each has its own place. */
+    static final List<Class<?>> RESULT_PARTS = List.of(
+            Peer.class,
+            Simulator.class,
+            DataFile.class,
+            Experiment.class,
+            Summary.class,
+            Build.class,
+            Graph.class,
+            TDistribution.class);
+
     private static final Pattern NODE_CLASSES = Pattern.compile("egoist/(node/(?!cli/)|sim/live/).*\\.class");
 
     private static final Pattern REPORT_FILES = Pattern.compile("egoist/sim/(report|result)/.*");
@@ -45,7 +59,7 @@ public final class Build {
     public static String fingerprint() throws IOException {
         String hash = KNOWN.get();
         if (hash == null) {
-            hash = of(List.of(Experiment.class, Peer.class, Graph.class, TDistribution.class), RESULT_CLASSES);
+            hash = of(RESULT_PARTS, RESULT_CLASSES);
             KNOWN.set(hash);
         }
         return hash;
@@ -53,15 +67,19 @@ public final class Build {
 
     /** Returns the hash of the further code that the results of live simulations depend on: the node and its driver. */
     public static String ofNodes(LiveDriver driver) throws IOException {
-        return of(List.of(driver.getClass(), driver.nodeClass()), NODE_CLASSES);
+        return of(driver.parts(), NODE_CLASSES);
     }
 
     /** Returns the hash of the further code and the resources from which reports are built. */
     public static String ofReports() throws IOException {
-        return of(List.of(Experiment.class), REPORT_FILES);
+        return of(List.of(Experiment.class, Summary.class), REPORT_FILES);
     }
 
     private static String of(List<Class<?>> parts, Pattern classes) throws IOException {
+        return Sha256.of(checksums(parts, classes).toString());
+    }
+
+    static Map<String, Long> checksums(List<Class<?>> parts, Pattern classes) throws IOException {
         Map<String, Long> checksums = new TreeMap<>();
         Set<String> searched = new HashSet<>();
         for (Class<?> part : parts) {
@@ -74,7 +92,7 @@ public final class Build {
                 }
             }
         }
-        return Sha256.of(checksums.toString());
+        return checksums;
     }
 
     private static void collect(Path location, Pattern classes, Map<String, Long> checksums) throws IOException {

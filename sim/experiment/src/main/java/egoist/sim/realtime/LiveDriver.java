@@ -3,6 +3,7 @@ package egoist.sim.realtime;
 import egoist.protocol.overlay.OverlayEvent;
 import egoist.sim.engine.ObservedPeers;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +34,8 @@ public interface LiveDriver {
         default void happenedBack(OverlayEvent event) {}
     }
 
-    /** Returns a class of the node, by which its code can be located. */
-    Class<?> nodeClass();
+    /** Returns a class from each module of the node and of this driver, by which their code can be located. */
+    List<Class<?>> parts();
 
     /** Waits for the other hosts of a run, and returns the connections to them. */
     Hosts meet(Hosts.Setup setup) throws IOException;

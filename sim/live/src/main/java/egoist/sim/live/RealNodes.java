@@ -1,6 +1,9 @@
 package egoist.sim.live;
 
 import egoist.node.Node;
+import egoist.node.NodeSettings;
+import egoist.node.pubsub.NodeTopics;
+import egoist.node.stream.Streams;
 import egoist.sim.engine.ObservedPeers;
 import egoist.sim.live.hosts.Meeting;
 import egoist.sim.live.socket.SocketSimulation;
@@ -10,6 +13,7 @@ import egoist.sim.realtime.LiveDriver;
 import egoist.sim.realtime.LiveSimulation;
 import egoist.sim.scenario.PathChecks;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +31,8 @@ public final class RealNodes implements LiveDriver {
     private boolean rehearsed;
 
     @Override
-    public Class<?> nodeClass() {
-        return Node.class;
+    public List<Class<?>> parts() {
+        return List.of(NodeSettings.class, Streams.class, NodeTopics.class, Node.class, RealNodes.class);
     }
 
     @Override
