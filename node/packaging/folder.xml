@@ -15,6 +15,9 @@
         <include>sim/*.md</include>
         <include>node/*.md</include>
         <include>protocol/*.md</include>
+        <include>sim/*/README.md</include>
+        <include>node/*/README.md</include>
+        <include>protocol/*/README.md</include>
         <include>sim/docs/**</include>
         <include>node/docs/**</include>
         <include>protocol/docs/**</include>

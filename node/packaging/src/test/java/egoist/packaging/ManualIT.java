@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks the manual of the clone; {@link ArchiveIT} checks that of the archive. */
 class ManualIT {
     private static final Path RELEASES = Path.of(".github/CONTRIBUTING.md");
-    private static final int MAX_PAGES = 75;
+
+    /** Thirteen of the pages are the short READMEs of modules. */
+    private static final int MAX_PAGES = 87;
 
     /** Matches the pages, whose links are checked instead, the samples of users' files, and the site's generator. */
     private static final Pattern UNCHECKED_FILE = Pattern.compile(".*\\.md|.*/src/test/resources/.*|\\.github/site");
