@@ -17,12 +17,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The rules that keep the node apart from the simulator, and each library in its package. */
+/** The rules that keep the node responsive and testable, and each library in its package. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS) // a static field would burden all later garbage collections
 @Tag("slow")
 class DependencyRulesTest {
     private final JavaClasses imported = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("egoist.node");
 
     /** The commands and the packages that do their work. */
@@ -30,11 +31,6 @@ class DependencyRulesTest {
 
     private void check(ArchRule rule) {
         rule.check(imported);
-    }
-
-    @Test
-    void theNodeNeverSeesTheSimulator() {
-        check(noClasses().should().dependOnClassesThat().resideInAPackage("egoist.sim.."));
     }
 
     /**

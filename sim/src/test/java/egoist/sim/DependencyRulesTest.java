@@ -38,16 +38,12 @@ import org.junit.jupiter.api.TestInstance;
 class DependencyRulesTest {
     private final JavaClasses allModules = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("egoist");
     private final JavaClasses imported = allModules.that(JavaClass.Predicates.resideInAPackage("egoist.sim.."));
 
     private void check(ArchRule rule) {
         rule.check(imported);
-    }
-
-    @Test
-    void simNeverSeesTheNode() {
-        check(noClasses().should().dependOnClassesThat().resideInAPackage("egoist.node.."));
     }
 
     @Test

@@ -16,10 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each package uses only packages of lower layers, so no packages form a cycle. The layers form groups, and a group uses
- * only the groups that it names. Thus the core depends on nothing that was built on it: the two simulators reach no
- * reader of data files, and the node's overlay reaches neither streams, messages nor MQTT. The test is in this module
- * because only this one has both the simulator and the node on its class path.
+ * Within a module, each package uses only packages of lower layers, so no packages form a cycle. Maven enforces the
+ * order of the modules. The test is in this module because only this one has all others on its class path.
  *
  * <p>Two packages are exceptions, because they hold classes of several layers whose names must not change:
  *
@@ -35,8 +33,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class PackageLayersTest {
     /**
-     * The groups, separated by empty lines. A group's first line has its name, and after the colon the other groups that
-     * it may use. Its layers follow from the bottom, one on each line. Packages of one layer do not use each other.
+     * The modules, separated by empty lines. A module's first line has its name. Its layers follow from the bottom, one
+     * on each line. Packages of one layer do not use each other.
      *
      * <p>A type is listed apart from its package if its name must stay although it belongs to another layer: the
      * supported types, {@code FileSummary} in their signatures, and {@code NodeCli}, which installed services name.
@@ -58,13 +56,13 @@ class PackageLayersTest {
         protocol.fullview protocol.partialview
         protocol.members protocol.policy.WiringPolicies
 
-        common: protocol
+        protocol/common:
         io
         config
         cli program
         journal
 
-        overlay: protocol common
+        node/overlay:
         node.wire node.files node.topic node.Endpoint node.NodeLimits
         node.address node.HttpProxy node.Underlay
         node.identity
@@ -81,19 +79,19 @@ class PackageLayersTest {
         node.transport.partial
         node.transport
 
-        streams: protocol common overlay
+        node/streams:
         node.stream.route
         node.stream.tcp
         node.stream.udp
         node.stream
 
-        messages: protocol common overlay
+        node/messages:
         node.pubsub.message
         node.pubsub.forwarding node.pubsub.store
         node.pubsub
         node.mqtt
 
-        node: protocol common overlay streams messages
+        node:
         node node.http
         node.config
         node.client node.log
@@ -104,7 +102,7 @@ class PackageLayersTest {
         node.cli
         node.NodeCli
 
-        simulators: protocol common
+        sim/engine:
         sim.random sim.sweep sim.checkpoint sim.input
         sim.data.FileSummary
         sim.network
@@ -114,12 +112,12 @@ class PackageLayersTest {
         sim.engine
         sim.game
 
-        readers: protocol common simulators
+        sim/data:
         sim.data
         sim.data.format sim.dataset
         sim.network.model sim.churn.model sim.policy.file
 
-        experiments: protocol common simulators readers
+        sim/experiment:
         sim.changes sim.program
         sim.application
         sim.application.graph sim.application.propagation sim.result
@@ -128,30 +126,35 @@ class PackageLayersTest {
         sim.scenario
         sim.deploy sim.realtime
         sim.experiment
-        sim.experiment.estimate sim.report
+        sim.experiment.estimate
+
+        sim/report:
+        sim.report
         sim.report.results
         sim.report.figure
         sim.report.compare
         sim.report.csv sim.report.plot sim.report.whatif
-        sim.report.text sim.store
-        sim.report.html sim.run.live
+        sim.report.text
+        sim.report.html
+
+        sim:
+        sim.store
+        sim.run.live
         sim.run.verify
         sim.run
         sim.run.check sim.run.hosts sim.recording
         sim.cli
 
-        live: protocol common overlay streams messages node simulators readers experiments
+        sim/live:
         sim.live.timing sim.live.wire
         sim.live.socket
         sim.live.hosts
         sim.live
         """;
 
-    private record Place(String group, Set<String> usableGroups, int layer, String entry) {
+    private record Place(String module, int layer, String entry) {
         boolean mayUse(Place other) {
-            return other.group.equals(group)
-                    ? other.equals(this) || other.layer < layer
-                    : usableGroups.contains(other.group);
+            return !other.module.equals(module) || other.equals(this) || other.layer < layer;
         }
     }
 
@@ -178,17 +181,12 @@ class PackageLayersTest {
 
     private static Map<String, Place> readLayers() {
         Map<String, Place> places = new HashMap<>();
-        Set<String> earlier = new TreeSet<>();
         for (String text : LAYERS.split("\n\n")) {
             List<String> lines = text.lines().toList();
-            List<String> heading = List.of(lines.get(0).split(":? |:"));
-            Set<String> usable = Set.copyOf(heading.subList(1, heading.size()));
-            assertTrue(earlier.containsAll(usable), lines.get(0) + " names a group that is not listed before it");
-            earlier.add(heading.get(0));
             for (int layer = 1; layer < lines.size(); layer++) {
                 for (String entry : lines.get(layer).split(" ")) {
                     for (String name : entry.split("\\+")) {
-                        places.put("egoist." + name, new Place(heading.get(0), usable, layer, entry));
+                        places.put("egoist." + name, new Place(lines.get(0), layer, entry));
                     }
                 }
             }
