@@ -101,9 +101,6 @@
             <goals>
               <goal>generate</goal>
             </goals>
-            <configuration>
-              <protocVersion>${protobuf.version}</protocVersion>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -87,7 +87,7 @@
                     <tokenfilter delimOutput=",">
                       <containsregex pattern="^egoist\."/>
                       <replacestring from="." to="/"/>
-                      <replaceregex pattern=".+" replace="*/src/main/java/\0.java"/>
+                      <replaceregex pattern=".+" replace="*/src/main/java/\0.java,*/*/src/main/java/\0.java"/>
                     </tokenfilter>
                   </filterchain>
                 </loadfile>

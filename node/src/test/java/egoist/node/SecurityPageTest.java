@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SecurityPageTest {
     private static final Path LIMITS = Path.of("docs/reference/limits.md");
-    private static final Path SOURCES = Path.of("src/main/java");
+    private static final List<String> MODULES = List.of("overlay", "streams", "messages", ".");
     private static final Pattern IN_TICKS = Pattern.compile("`([a-z_-]+)`");
 
     /** Counted failures that no other node causes: local errors and network failures. */
@@ -45,7 +45,11 @@ class SecurityPageTest {
 
     @BeforeAll
     static void read() throws IOException {
-        sources = text(SOURCES);
+        StringBuilder all = new StringBuilder();
+        for (String module : MODULES) {
+            all.append(text(Path.of(module, "src/main/java")));
+        }
+        sources = all.toString();
     }
 
     private static String text(Path folder) throws IOException {

@@ -36,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Tag("slow")
 class SchemaAgreesTest {
-    private static final Path BAD = Path.of("src/test/resources/bad");
+    private static final Path BAD = Path.of("experiment/src/test/resources/bad");
     private static final Path SCENARIOS = Path.of("../scenarios");
 
     /** The errors that a JSON Schema can detect too. */

@@ -36,8 +36,7 @@ class TidyTest {
 
     private static List<Path> javaFiles() throws IOException {
         List<Path> files = new ArrayList<>();
-        for (String module :
-                List.of("protocol", "protocol/common", "sim", "sim/spark", "sim/live", "node", "benchmarks")) {
+        for (String module : Modules.all()) {
             Path sources = ROOT.resolve(module).resolve("src");
             if (Files.isDirectory(sources)) {
                 try (Stream<Path> walk = Files.walk(sources)) {
@@ -148,12 +147,14 @@ class TidyTest {
     @Test
     void everyMainPackageIntroducesItself() throws IOException {
         Set<String> mute = new TreeSet<>();
+        Set<String> introduced = new HashSet<>();
         for (Path file : javaFiles()) {
-            Path folder = file.getParent();
-            if (file.toString().contains("/src/main/") && !Files.exists(folder.resolve("package-info.java"))) {
-                mute.add(ROOT.relativize(folder).toString());
+            String name = file.getParent().toString().replaceFirst(".*/src/main/java/", "");
+            if (file.toString().contains("/src/main/")) {
+                (file.endsWith("package-info.java") ? introduced : mute).add(name);
             }
         }
+        mute.removeAll(introduced);
         assertEquals(Set.of(), mute);
     }
 

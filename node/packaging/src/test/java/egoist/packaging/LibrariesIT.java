@@ -254,7 +254,7 @@ class LibrariesIT {
 
     @Test
     void aSpreadsheetIsRead() throws Exception {
-        Path file = Installation.ROOT.resolve("sim/src/test/resources/tables/two-sheets.xlsx");
+        Path file = Installation.ROOT.resolve("sim/data/src/test/resources/tables/two-sheets.xlsx");
         String summary = installed.egoist(folder, "sim", "data", file.toString());
         assertTrue(summary.contains("March"), summary);
     }

@@ -67,7 +67,7 @@ class DataCommandTest {
     @Test
     @Tag("slow")
     void scenariosSelectColumnsAndTheManifestRecordsTheChoices() throws IOException {
-        String probes = Path.of("src/test/resources/tables/pairs-phases-of-a-probe.csv")
+        String probes = Path.of("data/src/test/resources/tables/pairs-phases-of-a-probe.csv")
                 .toAbsolutePath()
                 .toString();
         String summary = Run.egoist("data", probes, "--set", "where=phase=rtt")

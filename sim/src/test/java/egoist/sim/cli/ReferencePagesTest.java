@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.Modules;
 import egoist.sim.scenario.KeyListing;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,10 +84,8 @@ class ReferencePagesTest {
         Files.readAllLines(results.resolve("measures.csv")).stream()
                 .skip(1)
                 .forEach(line -> measures.add(line.split(",", -1)[5]));
-        try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
-            for (Path source : sources.filter(Files::isRegularFile).toList()) {
-                NAMED_MEASURE.matcher(Files.readString(source)).results().forEach(name -> measures.add(name.group(1)));
-            }
+        for (Path source : Modules.mainSources("sim")) {
+            NAMED_MEASURE.matcher(Files.readString(source)).results().forEach(name -> measures.add(name.group(1)));
         }
         assertTrue(measures.containsAll(Set.of("propagation-p90-ms", "churn-per-s")), measures.toString());
         return measures;

@@ -333,7 +333,7 @@ class RunCommandTest {
     @Test
     void everyBrokenScenarioExitsWithTwoAndNoTrace() throws IOException {
         int tried = 0;
-        try (Stream<Path> files = Files.list(Path.of("src/test/resources/bad"))) {
+        try (Stream<Path> files = Files.list(Path.of("experiment/src/test/resources/bad"))) {
             for (Path file : files.filter(path -> path.toString().endsWith(".yaml"))
                     .sorted()
                     .toList()) {

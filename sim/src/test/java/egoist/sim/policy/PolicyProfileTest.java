@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.policy.WiringPolicies;
+import egoist.sim.Modules;
 import egoist.sim.scenario.ScenarioRegistries;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,12 +62,9 @@ class PolicyProfileTest {
     @Test
     void noCodeTestsAPolicysName() throws IOException {
         List<String> found = new ArrayList<>();
-        for (String module : List.of("protocol", "protocol/common", "sim", "node")) {
-            try (Stream<Path> files = Files.walk(Path.of("..", module, "src", "main"))) {
-                for (Path file : files.filter(each -> each.toString().matches(".*\\.(java|js)"))
-                        .toList()) {
-                    found.addAll(names(file.getFileName().toString(), Files.readString(file)));
-                }
+        for (Path file : Modules.mainFiles("protocol", "sim", "node")) {
+            if (file.toString().matches(".*\\.(java|js)")) {
+                found.addAll(names(file.getFileName().toString(), Files.readString(file)));
             }
         }
         assertEquals(List.of(), found, "declare a trait in the policy's profile instead");

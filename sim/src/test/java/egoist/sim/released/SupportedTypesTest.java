@@ -3,6 +3,7 @@ package egoist.sim.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.Modules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.TestInstance;
 class SupportedTypesTest {
     private static final Path ROOT = Path.of("..");
     private static final String LIST = "protocol/docs/supported-types.txt";
-    private static final List<String> MODULES = List.of("protocol", "protocol/common", "sim", "node");
     private static final Pattern SOURCE_FILE = Pattern.compile("/java/(egoist/[\\w/]+)\\.java");
     private static final Pattern LISTED_TYPE = Pattern.compile("(?m)^(?!#)(.+)$");
     private static final Pattern IMPORT = Pattern.compile("import (egoist[a-z.]*\\.[A-Z]\\w*)");
@@ -38,13 +38,11 @@ class SupportedTypesTest {
     @BeforeAll
     void read() throws IOException {
         supported = types(LISTED_TYPE, Files.readString(ROOT.resolve(LIST)));
-        for (String module : MODULES) {
-            for (Path file : javaFiles(module + "/src/main/java")) {
-                String source = Files.readString(file);
-                for (String type : types(SOURCE_FILE, file.toString())) {
-                    if (source.contains("\npublic ")) {
-                        publicTypes.put(type, source);
-                    }
+        for (Path file : Modules.mainSources("protocol", "sim", "node")) {
+            String source = Files.readString(file);
+            for (String type : types(SOURCE_FILE, file.toString())) {
+                if (source.contains("\npublic ")) {
+                    publicTypes.put(type, source);
                 }
             }
         }
@@ -61,7 +59,7 @@ class SupportedTypesTest {
     @Test
     void examplesAndTemplatesImportOnlyListedTypes() throws IOException {
         Set<String> imported = new TreeSet<>();
-        for (String folder : List.of("scenarios", "sim/src/main/resources")) {
+        for (String folder : List.of("scenarios", "sim/experiment/src/main/resources")) {
             for (Path file : javaFiles(folder)) {
                 imported.addAll(types(IMPORT, Files.readString(file)));
             }

@@ -19,11 +19,14 @@ import java.util.zip.ZipOutputStream;
  * workbook.
  */
 final class SmallFiles {
+    /** The tests of the module {@code sim/experiment} also find this path. */
+    private static final Path FORMS = Path.of("../data/src/test/resources/forms");
+
     private SmallFiles() {}
 
     static Map<String, byte[]> all() {
         Map<String, byte[]> all = new TreeMap<>();
-        try (Stream<Path> files = Files.list(Path.of("src/test/resources/forms"))) {
+        try (Stream<Path> files = Files.list(FORMS)) {
             for (Path file : files.toList()) {
                 all.put(file.getFileName().toString(), Files.readAllBytes(file));
             }

@@ -2,9 +2,9 @@ package egoist.sim.network;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import egoist.sim.network.model.NamedModels;
 import egoist.sim.Effort;
 import egoist.sim.input.GreatCircle;
+import egoist.sim.network.model.NamedModels;
 import egoist.sim.network.synthetic.JitterModels;
 import egoist.sim.network.synthetic.SampleNetworks;
 import egoist.sim.random.SeedStreams;

@@ -3,8 +3,8 @@ package egoist.sim.network;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import egoist.sim.network.model.NamedModels;
 import egoist.sim.PublicData;
+import egoist.sim.network.model.NamedModels;
 import egoist.sim.network.synthetic.SampleNetworks;
 import egoist.sim.random.SeedStreams;
 import java.nio.file.Path;

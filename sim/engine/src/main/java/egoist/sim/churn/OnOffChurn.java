@@ -1,11 +1,11 @@
 package egoist.sim.churn;
 
-import org.apache.commons.math3.special.Gamma;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.random.SeedStreams;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.apache.commons.math3.special.Gamma;
 
 /**
  * A churn model in which each peer alternates between being online and offline, independently of the other peers. The

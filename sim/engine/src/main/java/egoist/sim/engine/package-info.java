@@ -100,7 +100,7 @@
  * which {@code -Degoist.engines.seed=17} repeats one seed:
  *
  * <pre>
- * ./mvnw -Pexperiments -pl sim -am verify -Dtest=TwoEnginesTest
+ * ./mvnw -Pexperiments -pl sim/engine -am verify -Dtest=TwoEnginesTest
  * </pre>
  */
 @NullMarked

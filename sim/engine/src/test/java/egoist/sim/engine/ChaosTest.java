@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * within a time limit after the last disruption. A failing run is shrunk to a minimal list of disruptions and reported
  * with the command to replay it.
  *
- * <p>One seed: {@code ./mvnw -pl sim -am test -Dtest=ChaosTest
- * -Degoist.chaos.seed=17}. A thousand seeds of up to 200 peers: {@code ./mvnw -Pexperiments -pl sim -am verify}, or
+ * <p>One seed: {@code ./mvnw -pl sim/engine -am test -Dtest=ChaosTest
+ * -Degoist.chaos.seed=17}. A thousand seeds of up to 200 peers: {@code ./mvnw -Pexperiments -pl sim/engine -am verify}, or
  * fewer with {@code -Degoist.chaos.seeds=100}.
  */
 @Tag("slow")
@@ -110,7 +110,7 @@ class ChaosTest {
         List<Chaos.Disruption> fewest =
                 shrink(chaos.disruptions(), disruptions -> failure(chaos.with(disruptions), more) != null);
         return failure + "\nshrunk to: " + chaos.with(fewest).describe() + "\nfailing then: "
-                + failure(chaos.with(fewest), more) + "\nreplay: ./mvnw -pl sim -am test -Dtest=ChaosTest"
+                + failure(chaos.with(fewest), more) + "\nreplay: ./mvnw -pl sim/engine -am test -Dtest=ChaosTest"
                 + " -Degoist.chaos.seed=" + chaos.seed()
                 + " -Degoist.chaos.peers=" + maxPeers;
     }

@@ -229,7 +229,8 @@ class SimulatorTest {
     }
 
     private static List<ChurnEvent> churn(long seed, long until) {
-        return new OnOffChurn(OnOffChurn.exponential(40 * SECOND), OnOffChurn.exponential(10 * SECOND), 0.5, 10 * SECOND)
+        return new OnOffChurn(
+                        OnOffChurn.exponential(40 * SECOND), OnOffChurn.exponential(10 * SECOND), 0.5, 10 * SECOND)
                 .events(PEERS, until, new SeedStreams(seed));
     }
 }

@@ -85,7 +85,11 @@ class SnapshotTest {
                 .withDecision(700_000)
                 .withThreads(threads)
                 .withFaults(faults)
-                .withChurn(new OnOffChurn(OnOffChurn.exponential(40 * SECOND), OnOffChurn.exponential(10 * SECOND), 0.5, 10 * SECOND)
+                .withChurn(new OnOffChurn(
+                                OnOffChurn.exponential(40 * SECOND),
+                                OnOffChurn.exponential(10 * SECOND),
+                                0.5,
+                                10 * SECOND)
                         .events(PEERS, END, new SeedStreams(seed)));
     }
 

@@ -148,7 +148,11 @@ record TwoEngines(
         protocol.put("expiry", protocol.containsKey("refresh") && !protocol.containsKey("announce") ? "30s" : "60s");
         List<ChurnEvent> churn = random.nextInt(4) == 0
                 ? List.of()
-                : new OnOffChurn(OnOffChurn.exponential(random.nextInt(20, 200) * SECOND), OnOffChurn.exponential(random.nextInt(1, 30) * SECOND), 0.5, 10 * SECOND)
+                : new OnOffChurn(
+                                OnOffChurn.exponential(random.nextInt(20, 200) * SECOND),
+                                OnOffChurn.exponential(random.nextInt(1, 30) * SECOND),
+                                0.5,
+                                10 * SECOND)
                         .events(peers, seconds * SECOND, new SeedStreams(seed));
         List<Fault> faults = new ArrayList<>();
         for (int i = random.nextInt(6) - 3; i > 0; i--) {

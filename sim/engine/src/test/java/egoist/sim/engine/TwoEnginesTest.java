@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares the fast path with the plain engine on random protocol settings, churn, loss, jitter and faults. Peers must
  * receive the same inputs in the same order, and have the same state whenever it is inspected.
  *
- * <p>A thousand runs of up to 200 peers: {@code ./mvnw -Pexperiments -pl sim -am verify -Dtest=TwoEnginesTest}. A
+ * <p>A thousand runs of up to 200 peers: {@code ./mvnw -Pexperiments -pl sim/engine -am verify -Dtest=TwoEnginesTest}. A
  * single run: {@code -Degoist.engines.seed=17}.
  */
 class TwoEnginesTest {

@@ -1,11 +1,9 @@
-package egoist.sim.network.synthetic;
+package egoist.sim.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import egoist.sim.network.NetworkInstance;
-import egoist.sim.network.City;
-import egoist.sim.network.Cities;
+import egoist.sim.network.synthetic.SampleNetworks;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -87,7 +87,7 @@ class BadScenariosTest {
 
     @Test
     void scenariosWithAFewWrongCharactersNeverFailTheReader(@TempDir Path directory) throws IOException {
-        byte[] good = Files.readAllBytes(Path.of("../scenarios/faults/staleness.yaml"));
+        byte[] good = Files.readAllBytes(Path.of("../../scenarios/faults/staleness.yaml"));
         for (int seed = 0; seed < 500; seed++) {
             Random random = new Random(seed);
             byte[] bytes = good.clone();

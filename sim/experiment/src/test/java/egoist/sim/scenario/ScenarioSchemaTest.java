@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ScenarioSchemaTest {
-    private static final Path COMMITTED = Path.of("../scenarios/scenario.schema.json");
+    private static final Path COMMITTED = Path.of("../../scenarios/scenario.schema.json");
 
     @Test
     void theCommittedSchemaIsTheGeneratedOne() throws IOException {
@@ -34,7 +34,7 @@ class ScenarioSchemaTest {
         assertTrue(
                 generated.equals(Files.readString(COMMITTED)),
                 "scenarios/scenario.schema.json is out of date, first news: " + news + "; write it anew with ./mvnw"
-                        + " -pl sim -am test -Dtest=ScenarioSchemaTest"
+                        + " -pl sim/experiment -am test -Dtest=ScenarioSchemaTest"
                         + " -Degoist.golden=write");
     }
 

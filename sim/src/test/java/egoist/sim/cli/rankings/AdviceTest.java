@@ -3,6 +3,7 @@ package egoist.sim.cli.rankings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.Modules;
 import egoist.sim.Programs;
 import egoist.sim.cli.Run;
 import egoist.sim.report.compare.ComparisonResult;
@@ -284,10 +285,8 @@ class AdviceTest {
     @Test
     void everyFixedSettingInANoteIsKnown() throws IOException {
         Set<String> advised = new TreeSet<>();
-        try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
-            for (Path source : sources.filter(
-                            file -> file.toString().matches(".*(Notes|Limits|UnusedRules|Repeats)\\.java"))
-                    .toList()) {
+        for (Path source : Modules.mainSources("sim")) {
+            if (source.toString().matches(".*(Notes|Limits|UnusedRules|Repeats)\\.java")) {
                 // These are no advice: they name what the scenario already has.
                 settings(Files.readString(source))
                         .filter(setting -> !setting.matches("opens: all|protocol.upkeep: none"))

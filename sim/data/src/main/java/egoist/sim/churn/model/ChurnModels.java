@@ -1,11 +1,11 @@
 package egoist.sim.churn.model;
 
-import egoist.sim.churn.OnOffChurn;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.RefusalException;
 import egoist.protocol.parameter.Registry;
 import egoist.sim.churn.ChurnModel;
+import egoist.sim.churn.OnOffChurn;
 import egoist.sim.churn.OnOffChurn.Lengths;
 import egoist.sim.data.NeededSettings;
 import egoist.sim.data.format.TableSettings;

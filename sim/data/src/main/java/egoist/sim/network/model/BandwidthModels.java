@@ -1,12 +1,12 @@
 package egoist.sim.network.model;
 
-import egoist.sim.network.synthetic.SyntheticBandwidth;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
 import egoist.sim.data.Quantity;
 import egoist.sim.dataset.DataSets;
 import egoist.sim.network.BandwidthModel;
+import egoist.sim.network.synthetic.SyntheticBandwidth;
 import java.util.List;
 
 /**

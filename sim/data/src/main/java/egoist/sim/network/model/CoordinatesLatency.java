@@ -1,8 +1,5 @@
 package egoist.sim.network.model;
 
-import egoist.sim.network.synthetic.PeerLimit;
-import egoist.sim.network.synthetic.QuantileFunctions;
-import egoist.sim.network.synthetic.CoordinatePlacement;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.RefusalException;
@@ -16,6 +13,9 @@ import egoist.sim.network.Nodes;
 import egoist.sim.network.Place;
 import egoist.sim.network.Placement;
 import egoist.sim.network.Shuffle;
+import egoist.sim.network.synthetic.CoordinatePlacement;
+import egoist.sim.network.synthetic.PeerLimit;
+import egoist.sim.network.synthetic.QuantileFunctions;
 import egoist.sim.random.SeedStreams;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -1,11 +1,11 @@
 package egoist.sim.network.model;
 
-import egoist.sim.network.synthetic.GeographicLatency;
-import egoist.sim.network.synthetic.EuclideanLatency;
 import egoist.protocol.parameter.Registry;
 import egoist.sim.data.Quantity;
 import egoist.sim.dataset.DataSets;
 import egoist.sim.network.LatencyModel;
+import egoist.sim.network.synthetic.EuclideanLatency;
+import egoist.sim.network.synthetic.GeographicLatency;
 
 /**
  * Lists the latency models that a scenario file can select by name, with their settings. A latency model determines the

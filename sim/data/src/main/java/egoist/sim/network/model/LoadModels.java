@@ -1,10 +1,10 @@
 package egoist.sim.network.model;
 
-import egoist.sim.network.synthetic.SyntheticLoad;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
 import egoist.sim.network.LoadModel;
+import egoist.sim.network.synthetic.SyntheticLoad;
 import java.util.List;
 
 /**

@@ -1,7 +1,5 @@
 package egoist.sim.network.model;
 
-import egoist.sim.network.synthetic.PeerLimit;
-import egoist.sim.network.synthetic.QuantileFunctions;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.RefusalException;
@@ -17,6 +15,8 @@ import egoist.sim.network.PeerResolver;
 import egoist.sim.network.Place;
 import egoist.sim.network.Placement;
 import egoist.sim.network.model.MatrixPlacement.Series;
+import egoist.sim.network.synthetic.PeerLimit;
+import egoist.sim.network.synthetic.QuantileFunctions;
 import egoist.sim.random.SeedStreams;
 import java.nio.file.Path;
 import java.util.ArrayList;

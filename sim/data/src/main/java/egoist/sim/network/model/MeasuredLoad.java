@@ -1,6 +1,5 @@
 package egoist.sim.network.model;
 
-import egoist.sim.network.synthetic.PeerLimit;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -23,6 +22,7 @@ import egoist.sim.network.NodeValues;
 import egoist.sim.network.PeerResolver;
 import egoist.sim.network.Placement;
 import egoist.sim.network.Shuffle;
+import egoist.sim.network.synthetic.PeerLimit;
 import egoist.sim.random.SeedStreams;
 import java.nio.file.Path;
 import java.util.ArrayList;

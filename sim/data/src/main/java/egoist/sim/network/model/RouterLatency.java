@@ -1,7 +1,5 @@
 package egoist.sim.network.model;
 
-import egoist.sim.network.synthetic.PeerLimit;
-import egoist.sim.network.synthetic.QuantileFunctions;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.network.AccessLinks;
 import egoist.sim.network.LatencyModel;
@@ -10,6 +8,8 @@ import egoist.sim.network.Placement;
 import egoist.sim.network.Proximity;
 import egoist.sim.network.Shuffle;
 import egoist.sim.network.model.MatrixPlacement.Series;
+import egoist.sim.network.synthetic.PeerLimit;
+import egoist.sim.network.synthetic.QuantileFunctions;
 import egoist.sim.random.SeedStreams;
 import java.nio.file.Path;
 import java.util.List;

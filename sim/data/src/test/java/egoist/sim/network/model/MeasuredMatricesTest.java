@@ -3,14 +3,14 @@ package egoist.sim.network.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import egoist.sim.network.synthetic.SampleNetworks;
-import egoist.sim.network.synthetic.JitterModels;
 import egoist.sim.PublicData;
 import egoist.sim.data.ReadOptions;
 import egoist.sim.network.LoadModel;
 import egoist.sim.network.NetworkInstance;
 import egoist.sim.network.NetworkModels;
 import egoist.sim.network.Placement;
+import egoist.sim.network.synthetic.JitterModels;
+import egoist.sim.network.synthetic.SampleNetworks;
 import egoist.sim.random.SeedStreams;
 import java.nio.file.Path;
 import java.util.Arrays;

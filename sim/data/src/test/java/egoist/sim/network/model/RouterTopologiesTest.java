@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import egoist.sim.network.synthetic.SampleNetworks;
 import egoist.sim.network.NetworkInstance;
+import egoist.sim.network.synthetic.SampleNetworks;
 import egoist.sim.random.SeedStreams;
 import java.util.Arrays;
 import java.util.Map;

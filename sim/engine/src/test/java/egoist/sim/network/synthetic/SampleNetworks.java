@@ -1,9 +1,8 @@
 package egoist.sim.network.synthetic;
 
-import java.util.function.Function;
-import egoist.protocol.parameter.Registry;
-import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Parameter;
+import egoist.protocol.parameter.Parameters;
+import egoist.protocol.parameter.Registry;
 import egoist.sim.network.LatencyModel;
 import egoist.sim.network.NetworkInstance;
 import egoist.sim.network.NetworkModels;
@@ -12,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 
 /** Creates simulated physical networks for tests, and computes statistics of their delays. */
 public final class SampleNetworks {
@@ -33,7 +33,10 @@ public final class SampleNetworks {
     }
 
     private static <T> T create(List<Parameter> parameters, Function<Parameters, T> model, Map<String, ?> values) {
-        return new Registry<T>("model").add("sample", "for a test", parameters, model).get("sample").create(values);
+        return new Registry<T>("model")
+                .add("sample", "for a test", parameters, model)
+                .get("sample")
+                .create(values);
     }
 
     /** Returns all one-way delays; the diagonal and missing pairs are -1. */
