@@ -26,11 +26,16 @@
 
   <build>
     <plugins>
-      <plugin><!-- the modules above use a part's test helpers -->
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <compress>false</compress><!-- these jars are only unpacked again -->
+          </archive>
+        </configuration>
         <executions>
-          <execution>
+          <execution><!-- the modules above use a part's test helpers -->
             <id>test-helpers</id>
             <goals>
               <goal>test-jar</goal>

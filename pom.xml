@@ -48,6 +48,9 @@
     <protobuf.version>4.36.2</protobuf.version>
     <jackson.version>3.2.4</jackson.version>
     <shade.skip>false</shade.skip><!-- the launcher builds sim/live while the simulator runs from its jar -->
+    <!-- The jars of sim and node take in their parts, which the jars built on them then leave out. -->
+    <parts.phase>package</parts.phase>
+    <parts.merged>egoist:egoist-sim-*</parts.merged>
     <library.sources>false</library.sources>
     <library.sourcepath>${project.build.sourceDirectory}</library.sourcepath><!-- sim and node add those of their parts -->
     <checks.phase>validate</checks.phase><!-- "none" saves the time to load a plugin, which skipping it does not -->
@@ -406,6 +409,8 @@
         <maven.test.skip>true</maven.test.skip>
         <checks.phase>none</checks.phase>
         <modes.phase>none</modes.phase>
+        <parts.phase>none</parts.phase>
+        <parts.merged>none</parts.merged>
       </properties>
       <build>
         <directory>target/quick</directory><!-- the launcher may build while tests are running -->
@@ -757,7 +762,7 @@
               </execution>
             </executions>
           </plugin>
-          <plugin><!-- sets "supported" to the source files of the supported types -->
+          <plugin><!-- sets "supported.sources" to the source files of the supported types -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
@@ -769,7 +774,7 @@
                 </goals>
                 <configuration>
                   <target>
-                    <loadfile property="supported" srcFile="${maven.multiModuleProjectDirectory}/protocol/docs/supported-types.txt">
+                    <loadfile property="supported.sources" srcFile="${maven.multiModuleProjectDirectory}/protocol/docs/supported-types.txt">
                       <filterchain>
                         <tokenfilter delimOutput=",">
                           <containsregex pattern="^egoist\."/>
@@ -799,7 +804,7 @@
             <configuration>
               <notimestamp>true</notimestamp>
               <sourcepath>${library.sourcepath}</sourcepath>
-              <sourceFileIncludes>${supported}</sourceFileIncludes>
+              <sourceFileIncludes>${supported.sources}</sourceFileIncludes>
               <!-- The module's other types come from its jar: javadoc 17 crashes if it has to find them among the sources. -->
               <legacyMode>true</legacyMode>
               <additionalDependencies>
@@ -1036,6 +1041,10 @@
     </pluginManagement>
 
     <plugins>
+      <plugin><!-- Plugins of one phase run in this order. The archive needs this one first, also if a profile names it. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

@@ -107,6 +107,11 @@
             </goals>
             <configuration>
               <finalName>egoist-benchmarks</finalName>
+              <artifactSet>
+                <excludes>
+                  <exclude>${parts.merged}</exclude>
+                </excludes>
+              </artifactSet>
               <filters combine.children="append">
                 <filter><!-- ELKI's jars have lists of classes under equal names; FastPAM1 looks up only this one -->
                   <artifact>io.github.elki-project:*</artifact>

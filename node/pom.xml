@@ -228,7 +228,7 @@
           </execution>
           <execution><!-- the artifact that is installed contains its parts, and its pom names their libraries -->
             <id>library</id>
-            <phase>post-integration-test</phase>
+            <phase>${parts.phase}</phase>
             <goals>
               <goal>shade</goal>
             </goals>

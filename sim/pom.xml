@@ -13,6 +13,7 @@
 
   <properties>
     <module.name>egoist.sim</module.name>
+    <maven.compiler.proc>none</maven.compiler.proc><!-- this module has no generated builders -->
     <library.sourcepath>${project.basedir}/src/main/java;${project.basedir}/engine/src/main/java;${project.basedir}/data/src/main/java;${project.basedir}/experiment/src/main/java;${project.basedir}/report/src/main/java</library.sourcepath>
   </properties>
 
@@ -208,7 +209,7 @@
           </execution>
           <execution><!-- the artifact that is installed contains its parts, and its pom names their libraries -->
             <id>library</id>
-            <phase>post-integration-test</phase>
+            <phase>${parts.phase}</phase>
             <goals>
               <goal>shade</goal>
             </goals>

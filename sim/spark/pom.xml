@@ -109,6 +109,11 @@
             </goals>
             <configuration>
               <finalName>egoist-spark</finalName>
+              <artifactSet>
+                <excludes>
+                  <exclude>${parts.merged}</exclude>
+                </excludes>
+              </artifactSet>
               <relocations><!-- none that simulation code calls: its classes must keep their fingerprint (Build) -->
                 <relocation><!-- Spark's own jars come first on the class path, and those of Spark 4.0 are older than ours -->
                   <pattern>com.fasterxml.jackson.annotation</pattern>
