@@ -34,7 +34,8 @@ class LastReleaseTest {
     @ParameterizedTest
     @ValueSource(strings = {"plain", "start"})
     void theFolderKeepsItsMeansAndGetsAReport(String study) throws IOException {
-        String results = StoredFilesTest.copy("70cac2f2/results-" + study, folder).toString();
+        String results =
+                StoredFilesTest.copy("70cac2f2/results-" + study, folder).toString();
         List<String> then = means(Files.readString(SAMPLE.resolve(study + ".json")));
         assertEquals(3, then.size());
         assertEquals(then, means(egoist("compare", results, "--format=json")));
