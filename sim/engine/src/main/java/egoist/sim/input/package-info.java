@@ -1,6 +1,8 @@
 /**
  * The values that describe a user's data file after it has been read. The simulators use them, and so do the file
- * readers in {@code egoist.sim.data}, which the simulators must not use. All classes are immutable.
+ * readers of the module {@code sim/data}. All classes are immutable. Start reading at {@link ReadSummary}.
+ *
+ * <p>{@code egoist.sim.data.FileSummary} belongs here too. It keeps its package because supported types name it.
  *
  * <ul>
  *   <li>{@link ReadSummary}, with {@code ReadChoices}, {@code ValueRange} and {@code Estimate}, says how a file was
