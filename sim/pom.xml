@@ -222,7 +222,8 @@
               <outputDirectory>${project.build.directory}</outputDirectory>
               <createSourcesJar>${library.sources}</createSourcesJar>
               <createDependencyReducedPom>true</createDependencyReducedPom>
-              <dependencyReducedPomLocation>${project.build.directory}/library.pom</dependencyReducedPomLocation>
+              <!-- The plugin makes the folder of this file the base folder, in which the tests run. -->
+              <dependencyReducedPomLocation>${project.basedir}/.library.pom.xml</dependencyReducedPomLocation>
               <promoteTransitiveDependencies>true</promoteTransitiveDependencies>
               <filters combine.self="override">
                 <filter>
