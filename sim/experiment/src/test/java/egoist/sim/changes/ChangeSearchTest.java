@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
+import egoist.sim.Effort;
 import egoist.sim.changes.ChangeSearch.Change;
 import egoist.sim.changes.PlainChanges.Score;
 import egoist.sim.measure.CostTable;
@@ -14,10 +15,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the search with its plain definition on seeded networks with hubs, islands and one-way links. */
 class ChangeSearchTest {
@@ -160,17 +164,22 @@ class ChangeSearchTest {
         return first.equals(wanted) ? 1 : (first.cost() - reached.cost()) / (first.cost() - wanted.cost());
     }
 
+    /** The plain search grows with the fourth power of the peers, so the default run takes one case of each kind. */
+    static Stream<Arguments> hubsAndIslands() {
+        return Stream.of(
+                        Arguments.of(70, false, 3, false),
+                        Arguments.of(100, true, 4, false),
+                        Arguments.of(50, false, 2, true),
+                        Arguments.of(100, true, 1, false),
+                        Arguments.of(100, false, 1, false),
+                        Arguments.of(50, true, 1, true),
+                        Arguments.of(50, true, 3, true))
+                .limit(Effort.cases(3, 7));
+    }
+
     /** Selfish proposals serve only larger networks, for which the plain search is too slow, so they are tried here too. */
     @ParameterizedTest
-    @CsvSource({
-        "100, true, 1, false",
-        "100, true, 4, false",
-        "100, false, 1, false",
-        "70, false, 3, false",
-        "50, true, 1, true",
-        "50, true, 3, true",
-        "50, false, 2, true"
-    })
+    @MethodSource("hubsAndIslands")
     @Tag("slow")
     void tenChangesReachTheGainOfThePlainSearch(int peers, boolean bothWays, int islands, boolean moves) {
         Supplier<PlainChanges> network = () -> new PlainChanges(peers, bothWays, islands, 0.1, peers + islands);
