@@ -25,16 +25,7 @@ public final class Modules {
 
     /** Returns the main sources and resources of the modules in these top folders. */
     public static List<Path> mainFiles(String... tops) throws IOException {
-        List<Path> found = new ArrayList<>();
-        for (String module : all()) {
-            Path main = ROOT.resolve(module).resolve("src/main");
-            if (Stream.of(tops).anyMatch(module::startsWith) && Files.isDirectory(main)) {
-                try (Stream<Path> files = Files.walk(main)) {
-                    files.filter(Files::isRegularFile).forEach(found::add);
-                }
-            }
-        }
-        return found;
+        return files("src/main", tops);
     }
 
     /** Returns the main Java sources of the modules in these top folders. */
@@ -42,5 +33,23 @@ public final class Modules {
         return mainFiles(tops).stream()
                 .filter(file -> file.toString().endsWith(".java"))
                 .toList();
+    }
+
+    /** Returns the Java sources of the tests of all modules. */
+    public static List<Path> testSources() throws IOException {
+        return files("src/test/java", "");
+    }
+
+    private static List<Path> files(String folder, String... tops) throws IOException {
+        List<Path> found = new ArrayList<>();
+        for (String module : all()) {
+            Path start = ROOT.resolve(module).resolve(folder);
+            if (Stream.of(tops).anyMatch(module::startsWith) && Files.isDirectory(start)) {
+                try (Stream<Path> files = Files.walk(start)) {
+                    files.filter(Files::isRegularFile).forEach(found::add);
+                }
+            }
+        }
+        return found;
     }
 }

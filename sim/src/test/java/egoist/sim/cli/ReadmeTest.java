@@ -61,8 +61,7 @@ class ReadmeTest {
     /** The other scenarios for newcomers need a download, or have a test of their whole output. */
     @ParameterizedTest
     @ValueSource(strings = {"rivals", "churn", "thousands"})
-    @Tag("experiments")
-    @Tag("slow")
+    @Tag("experiment")
     void aScenarioForNewcomersRunsUntilItHasSettled(String name) {
         Run run = Run.egoist("run", Shipped.file(name).toString(), "--format=json", "--out=" + folder)
                 .expect(0);
