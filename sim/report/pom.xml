@@ -12,6 +12,10 @@
   <name>Egoist sim: report</name>
   <description>Writes and reads results, ranks policies, and draws tables and charts</description>
 
+  <properties>
+    <maven.compiler.proc>none</maven.compiler.proc><!-- this module has no generated builders -->
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>egoist</groupId>

@@ -6,7 +6,6 @@ import egoist.sim.result.ResultColumn;
 import egoist.sim.sweep.Point;
 import java.util.List;
 import java.util.Map;
-import org.immutables.value.Value;
 
 /**
  * The Java records that represent the rows of the simulator's CSV result files, one type for each file. Costs are in
@@ -87,7 +86,6 @@ public final class ResultRows {
      * @param back the links in {@code after} with the costs of their reverse direction, if links are two-way;
      *     otherwise empty
      */
-    @Value.Builder
     public record RewiringRow(
             Treatment treatment,
             int seed,
@@ -104,16 +102,29 @@ public final class ResultRows {
             List<Link> back) {
         /** Returns a copy of this row with the given costs for the reverse directions of its two-way links. */
         public RewiringRow withBack(List<Link> others) {
-            return new RewiringRowBuilder().from(this).back(others).build();
+            return copy(epoch, timeSeconds, List.copyOf(others));
         }
 
         /** Returns a copy that stands for the peer's links after a later epoch, whose time is unknown. */
         public RewiringRow asStateAfter(int later) {
-            return new RewiringRowBuilder()
-                    .from(this)
-                    .epoch(later)
-                    .timeSeconds(Double.NaN)
-                    .build();
+            return copy(later, Double.NaN, back);
+        }
+
+        private RewiringRow copy(int atEpoch, double atSeconds, List<Link> withBack) {
+            return new RewiringRow(
+                    treatment,
+                    seed,
+                    atEpoch,
+                    atSeconds,
+                    peer,
+                    cause,
+                    before,
+                    after,
+                    costBefore,
+                    costAfter,
+                    unreachableBefore,
+                    unreachableAfter,
+                    withBack);
         }
     }
 }
