@@ -20,6 +20,8 @@ import egoist.node.rig.Loopback;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.Subscription;
+import egoist.node.topic.TopicGap;
+import egoist.node.topic.TopicItem;
 import egoist.node.topic.TopicMessage;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -27,9 +29,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -52,6 +56,7 @@ class EnrolmentHistoryTest extends InvitingMachines {
             List.of(new Machine("a", "garden"), new Machine("b", "garden"), new Machine("c", "garage"));
     private final List<Token> tokens = new ArrayList<>();
     private final Map<String, Machine> holders = new HashMap<>();
+    private final Set<String> admittedIds = new HashSet<>();
     private final List<String> history = new ArrayList<>();
     private final String serverAddress = Loopback.freeEndpoint().toString();
     private @Nullable Node server;
@@ -125,14 +130,28 @@ class EnrolmentHistoryTest extends InvitingMachines {
         for (Machine member : holders.values()) {
             try (Node node = start(member.folder)) {
                 assertTrue(node.awaitReady(Await.DEADLINE), history::toString);
-                Subscription session = node.topics().subscribe("recorder", List.of("meter"), CatchUp.NONE);
-                for (String message : member.messages) {
-                    assertEquals(
-                            message,
-                            assertInstanceOf(TopicMessage.class, session.poll(Await.DEADLINE), history::toString)
-                                    .text());
-                }
+                assertHasMessages(node.topics().subscribe("recorder", List.of("meter"), CatchUp.NONE), member);
             }
+        }
+    }
+
+    /**
+     * A session also gets one gap for each removed member whose messages it may have missed. Its place among the messages
+     * depends on when the node has heard of the removal.
+     */
+    private void assertHasMessages(Subscription session, Machine member) throws InterruptedException {
+        Set<String> removed = new HashSet<>(admittedIds);
+        holders.values().forEach(holder -> removed.remove(String.valueOf(holder.id)));
+        for (String message : member.messages) {
+            TopicItem item = session.poll(Await.DEADLINE);
+            while (item instanceof TopicGap gap) {
+                assertTrue(removed.remove(gap.source()), () -> gap + " after " + history);
+                item = session.poll(Await.DEADLINE);
+            }
+            assertEquals(
+                    message,
+                    assertInstanceOf(TopicMessage.class, item, history::toString)
+                            .text());
         }
     }
 
@@ -224,6 +243,7 @@ class EnrolmentHistoryTest extends InvitingMachines {
             GlobalId id = Secrets.identity(config(machine.folder)).id();
             assertNotEquals(machine.id, id, history::toString);
             machine.id = id;
+            admittedIds.add(id.toString());
             machine.admittedBy = token;
             machine.messages.clear();
             holders.put(machine.name, machine);
