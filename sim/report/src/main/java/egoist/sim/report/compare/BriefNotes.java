@@ -51,7 +51,9 @@ public final class BriefNotes {
 
     private static final String REMARK = " \\([^()]*\\)";
 
+    /** Marks a cut within a clause. A note that only lacks whole clauses is still a sentence, and needs no mark. */
     private static final String CUT = " ...";
+
     private static final String PREFIX = "note: ";
     private static final String SEE_DETAILS = "; see --details";
 
@@ -125,10 +127,9 @@ public final class BriefNotes {
         forms.add(plain + advice);
         // A note that is only text, such as a stored one, ends with its advice.
         int end = remedy.isEmpty() && plain.contains("; ") ? plain.lastIndexOf("; ") : plain.length();
-        starts(plain.substring(0, end), CLAUSE)
-                .forEach(start -> forms.add(start + CUT + plain.substring(end) + advice));
+        starts(plain.substring(0, end), CLAUSE).forEach(start -> forms.add(start + plain.substring(end) + advice));
         forms.add(plain + SEE_DETAILS);
-        starts(plain, CLAUSE).forEach(start -> forms.add(start + CUT + SEE_DETAILS));
+        starts(plain, CLAUSE).forEach(start -> forms.add(start + SEE_DETAILS));
         starts(plain, WORD).forEach(start -> forms.add(start + CUT + SEE_DETAILS));
         return forms.stream().filter(BriefNotes::fits).findFirst().orElseThrow();
     }

@@ -36,8 +36,12 @@ class BriefNotesTest {
             Note advised = kind.note(explained).advising(advice);
             for (Note note : List.of(advised, kind.note(advised.summary()))) {
                 String text = printed(note);
-                assertTrue(text.startsWith("note: " + fact) && text.endsWith("; " + advice), text);
+                List<String> sentences = List.of("note: " + advised.summary(), "note: " + fact + "; " + advice);
+                assertTrue(sentences.contains(text), text);
             }
+            assertEquals(
+                    "note: " + fact + "; see --details",
+                    printed(kind.note(fact + ", because " + words(random, 100)).advising(words(random, 100))));
             assertTrue(printed(kind.note(words(random, 100)).advising(advice)).endsWith(" ...; see --details"));
             assertEquals("note: ...; see --details", printed(kind.note("x".repeat(500))));
         }
