@@ -10,6 +10,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -124,6 +125,19 @@ class ArchiveIT {
                             PosixFilePermissions.toString(Files.getPosixFilePermissions(file)),
                             jar + ": " + file);
                 }
+            }
+        }
+    }
+
+    /** An entry with another time has a timestamp in UTC, and its local time depends on the builder's zone. */
+    @Test
+    void allEntriesOfTheProgramsHaveOneTime() throws IOException {
+        for (String program : List.of("egoist-sim.jar", "egoist-node.jar")) {
+            try (ZipFile jar = new ZipFile(home.resolve("lib").resolve(program).toFile())) {
+                assertEquals(
+                        Set.of(LocalDateTime.of(2026, 1, 1, 0, 0)),
+                        jar.stream().map(ZipEntry::getTimeLocal).collect(Collectors.toSet()),
+                        program);
             }
         }
     }
