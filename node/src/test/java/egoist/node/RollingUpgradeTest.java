@@ -135,9 +135,7 @@ class RollingUpgradeTest {
             String token =
                     member == founder ? "" : founder.run("", List.of("invite", "--no-start", "--for=" + member.name));
             member.run(token, command);
-        }
-        for (InstalledNode member : members) {
-            member.start();
+            member.start(); // the next one can join only while the founder runs
         }
         awaitMembers();
         for (InstalledNode member : members) {
