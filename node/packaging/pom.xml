@@ -64,13 +64,13 @@
             <configuration>
               <target>
                 <delete dir="${folder}/lib"/>
-                <!-- A jar holds local times, so this one has no zone. The notices come from their source, because
-                     the shade plugin gives them a time in UTC, which Ant would convert to the builder's zone. -->
-                <zip destfile="${folder}/lib/egoist-sim.jar" compress="false" modificationtime="2026-01-01T00:00:00">
+                <!-- A jar holds local times. Ant reads this form as a local time, but an ISO date as UTC. The notices
+                     come from their source, because the shade plugin gives them a time in UTC too. -->
+                <zip destfile="${folder}/lib/egoist-sim.jar" compress="false" modificationtime="01/01/2026 12:00 AM">
                   <zipfileset src="${root}/sim/target/egoist-sim.jar" excludes="META-INF/notices.txt" filemode="644" dirmode="755"/>
                   <zipfileset file="${root}/node/packaging/notices.txt" fullpath="META-INF/notices.txt" filemode="644"/>
                 </zip>
-                <zip destfile="${folder}/lib/egoist-node.jar" compress="false" modificationtime="2026-01-01T00:00:00">
+                <zip destfile="${folder}/lib/egoist-node.jar" compress="false" modificationtime="01/01/2026 12:00 AM">
                   <zipfileset src="${root}/node/target/egoist-node.jar" excludes="META-INF/notices.txt" filemode="644" dirmode="755"/>
                   <zipfileset file="${root}/node/packaging/notices.txt" fullpath="META-INF/notices.txt" filemode="644"/>
                 </zip>
