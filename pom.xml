@@ -36,7 +36,7 @@
   </modules>
 
   <properties>
-    <revision>0.19.0</revision><!-- the version of Egoist; VersionTest names the examples that repeat it -->
+    <revision>0.20.0</revision><!-- the version of Egoist; VersionTest names the examples that repeat it -->
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>

@@ -198,7 +198,7 @@
     <profile><!-- ./mvnw -Pcompatibility -DskipTests verify: programs that use the supported types of the last release still compile and link. This module is built last. -->
       <id>compatibility</id>
       <properties>
-        <egoist.release>70cac2f2</egoist.release>
+        <egoist.release>a242e605</egoist.release>
         <released>${project.build.directory}/released/${egoist.release}</released>
       </properties>
       <build>

@@ -10,7 +10,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <egoist.version>0.19.0</egoist.version>
+    <egoist.version>0.20.0</egoist.version>
   </properties>
 
   <dependencies>

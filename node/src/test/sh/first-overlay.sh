@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs the commands of docs/first-overlay.md as printed, as an ordinary user, with real ssh and systemd. Laptop and desktop are behind two NATs,
 # and tokens are pasted into a terminal. Beyond the guide, the desktop logs in to the laptop through the server, and the laptop is invited again.
-# Usage, as root: first-overlay.sh target/egoist-0.19.0.tar.gz. Needs nft, python3, OpenSSH and what machines.sh needs. Exit code 2: it could not be tried.
+# Usage, as root: first-overlay.sh target/egoist-0.20.0.tar.gz. Needs nft, python3, OpenSSH and what machines.sh needs. Exit code 2: it could not be tried.
 set -eu
 archive=$(realpath "$1")
 here=$(realpath "$(dirname "$0")")

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Runs the commands of docs/mqtt.md as printed, as an ordinary user on two machines. Then the server's node becomes a service and is rebooted.
-# Usage, as root: mqtt.sh target/egoist-0.19.0.tar.gz. Needs python3-paho-mqtt, mosquitto-clients and what machines.sh needs.
+# Usage, as root: mqtt.sh target/egoist-0.20.0.tar.gz. Needs python3-paho-mqtt, mosquitto-clients and what machines.sh needs.
 set -eu
 archive=$(realpath "$1")
 here=$(realpath "$(dirname "$0")")

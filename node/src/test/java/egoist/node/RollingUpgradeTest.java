@@ -108,7 +108,7 @@ class RollingUpgradeTest {
                     member.install(version);
                     member.start();
                     awaitMembers();
-                    awaitVersion(member, version.equals(released) ? "0.18.0" : Version.text());
+                    awaitVersion(member, version.equals(released) ? "0.19.0" : Version.text());
                     checkEverything(++state);
                 }
             }

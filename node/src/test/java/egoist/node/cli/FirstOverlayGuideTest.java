@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FirstOverlayGuideTest {
     private static final Pattern COMMAND = Pattern.compile("(?m)^(\\w+)\\$ (.*)\n((?:(?!```|\\w+\\$ ).*\n)*)");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
-    private static final String PROGRAM = "egoist-0.19.0/egoist node ";
+    private static final String PROGRAM = "egoist-0.20.0/egoist node ";
     private static final List<String> BOTH = List.of("server", "laptop");
     private static final int FIRST_LOGIN = 6;
 

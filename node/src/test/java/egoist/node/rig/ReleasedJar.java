@@ -14,8 +14,8 @@ import java.nio.file.StandardOpenOption;
  * prebuilt one.
  */
 public final class ReleasedJar {
-    /** Version 0.18, which shares an overlay with this version, and with which tests compare its speed. */
-    public static final String LATEST = "70cac2f2";
+    /** Version 0.19, which shares an overlay with this version, and with which tests compare its speed. */
+    public static final String LATEST = "a242e605";
 
     private ReleasedJar() {}
 
