@@ -98,7 +98,8 @@ final class SwapEngine implements SwapSearch {
     }
 
     private void swapToOptimum(WiringProblem problem, int[] donated, SearchRule rule) {
-        open(problem, donated, rule.order() == SwapOrder.STEEPEST && rule.starts() == 1);
+        readLinks(problem, donated);
+        filterCandidates(rule.order() == SwapOrder.STEEPEST && rule.starts() == 1);
         resize();
         WiringCost before = lengths.cost(graph);
         links.save();
@@ -138,11 +139,17 @@ final class SwapEngine implements SwapSearch {
     }
 
     private void swapOne(WiringProblem problem, int[] donated, long random) {
-        open(problem, donated, true);
-        resize();
+        readLinks(problem, donated);
+        if (links.excess() != 0) {
+            filterCandidates(true);
+            resize();
+        }
         int free = links.free();
         if (free > 0 && !overflowed()) {
-            links.allowOnly(links.slotAt((int) Long.remainderUnsigned(random, free)));
+            int going = links.slotAt((int) Long.remainderUnsigned(random, free));
+            links.allowOnly(going);
+            lengths.keepAllLinksBut(going, graph);
+            filterCandidates(true);
             scan.open(candidates, candidateCount, firstHops.least());
             scan.start();
             scan.findBest(0, graph.peers);
@@ -175,14 +182,8 @@ final class SwapEngine implements SwapSearch {
         return labels.overflowed() || firstHops.overflowed() || search.overflowed() || rows.overflowed();
     }
 
-    /**
-     * Starts a decision: finds the two best paths to each target, filters the candidates, and computes the loss from
-     * removing each link.
-     *
-     * @param steepest whether all candidates compete for every swap. A candidate that is reached better through
-     *     another first hop then cannot win, so a cheaper, incomplete filter suffices
-     */
-    private void open(WiringProblem problem, int[] donated, boolean steepest) {
+    /** Starts a decision: finds the two best paths to each target, and computes the loss from removing each link. */
+    private void readLinks(WiringProblem problem, int[] donated) {
         links.read(problem, donated, graph);
         labels.start(graph, links.count, links.fixed);
         labels.addAll(links.peers, links.count);
@@ -190,6 +191,15 @@ final class SwapEngine implements SwapSearch {
         lengths.resetGrowth();
         search.open(graph);
         rows.open(graph);
+    }
+
+    /**
+     * Lists the candidates that may win a swap.
+     *
+     * @param steepest whether all candidates compete for every swap. A candidate that is reached better through
+     *     another first hop then cannot win, so a cheaper, incomplete filter suffices
+     */
+    private void filterCandidates(boolean steepest) {
         if (steepest) {
             firstHops.searchBelow(graph, lengths.second);
         } else {

@@ -105,6 +105,16 @@ final class TargetLengths {
         close(graph, anyWithoutSecond);
     }
 
+    /**
+     * Tightens the limits for a search that may remove only one link. A target that another link serves keeps its best
+     * path, so a candidate's path to it is of interest only if it beats that one.
+     */
+    void keepAllLinksBut(int slot, ResidualGraph graph) {
+        for (int peer = 0; peer < graph.peers; peer++) {
+            second[peer] = slotOf[peer] == slot ? second[peer] : nearest[peer];
+        }
+    }
+
     /** Counts {@link #secondGrowth} from the current lengths. */
     void resetGrowth() {
         secondGrowth = 0;

@@ -151,14 +151,14 @@ class SwapEngineTest {
     @Test
     void engineMatchesReferenceOneSwapAtATime() {
         SwapEngine engine = new SwapEngine();
+        SwapEngine planting = new SwapEngine(0, 0);
         PlainSwapSearch definition = new PlainSwapSearch(new PrimitiveDijkstra());
-        for (long seed = 0; seed < SEEDS / 5; seed++) {
-            WiringProblem problem = problem(seed);
+        for (long seed = 0; seed < SEEDS / 2; seed++) {
+            WiringProblem problem = seed % 8 == 7 ? amongHubs(seed / 8) : problem(seed);
             int[] donated = donated(seed, problem.overlay().peers());
-            assertEquals(
-                    definition.improveOne(problem, donated, seed * 31),
-                    engine.improveOne(problem, donated, seed * 31),
-                    "seed " + seed);
+            Wiring expected = definition.improveOne(problem, donated, seed * 31);
+            assertEquals(expected, engine.improveOne(problem, donated, seed * 31), "seed " + seed);
+            assertEquals(expected, planting.improveOne(problem, donated, seed * 31), "by subtrees, seed " + seed);
         }
     }
 
