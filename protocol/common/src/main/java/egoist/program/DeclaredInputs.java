@@ -141,10 +141,7 @@ final class DeclaredInputs {
         }
     }
 
-    /**
-     * In a large simulation in mode {@code game}, the members of a problem lack the peers that only link to the
-     * deciding one.
-     */
+    /** The members of a problem need not include all linked peers. */
     private int[] withPartners(int[] members) {
         IntStream others = IntStream.of(observed.partners()).filter(peer -> Arrays.binarySearch(members, peer) < 0);
         return IntStream.concat(IntStream.of(members), others).toArray();

@@ -261,8 +261,12 @@ public final class Overlay {
      * dimensions.
      */
     public Overlay copy(IntUnaryOperator cost, Overlay spare) {
-        boolean fits = spare.peers == peers && spare.stride == stride && !spare.sorted;
-        Overlay copy = sorted ? copy() : fits ? spare : new Overlay(peers, stride);
+        boolean fits = spare.peers == peers
+                && spare.stride == stride
+                && spare.sorted == sorted
+                && spare.ranges == null
+                && ranges == null;
+        Overlay copy = fits ? spare : copy();
         System.arraycopy(degrees, 0, copy.degrees, 0, peers);
         for (int peer = 0; peer < peers; peer++) {
             for (int link = first(peer), end = link + degrees[peer]; link < end; link++) {

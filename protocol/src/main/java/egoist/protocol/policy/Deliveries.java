@@ -6,7 +6,7 @@ import egoist.protocol.overlay.SortedLinks;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
-import java.util.Objects;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +16,13 @@ import org.jspecify.annotations.Nullable;
  * {@link #partners} lists the peers at the other end of all outgoing and incoming links, and methods identify such a
  * peer by its index in that array. Not thread-safe.
  *
- * <p>If no application publishes messages, the times are estimated for imaginary messages, called <em>blocks</em>, that
- * random peers publish and flood. To estimate when a block reaches peer P through neighbour N, this class takes the
- * shortest path from the publisher to N that avoids P, and adds the link from N to P. Only the delays of links count,
- * and processing takes no time.
+ * <p>If no application publishes messages, the times are those of imaginary messages, called <em>blocks</em>, that
+ * random peers publish and flood. Only the delays of links count. A block reaches peer P through neighbour N one link
+ * after it has reached N. That also holds if N had it from P, or if their link is newer than the block: without a time,
+ * a good neighbour would look like one that never delivers.
+ *
+ * <p>The simulator's mode {@code game} floods the blocks once for all peers. Elsewhere each peer has to estimate the
+ * times from the links that it knows, and takes the shortest path from the publisher to N that avoids P.
  */
 public final class Deliveries {
     /** The arrival time that stands for a block that never arrives through a given linked peer. */
@@ -35,11 +38,9 @@ public final class Deliveries {
     /** Number of flooded blocks whose arrival times are computed. */
     private final int blocks;
 
-    private final PathAlgebra algebra;
-    /** Null if the times were observed. */
-    private final @Nullable BlockPaths paths;
-    /** The cost of the link from each linked peer to the deciding peer, by id. */
-    private final int[] lastHops;
+    /** Computes a row of {@link #arrival}. */
+    private final IntFunction<long[]> rows;
+
     /**
      * The arrival time of each block, or {@link #NEVER}: one row for each linked peer, and a final row for the
      * earliest arrival through any of them. A row is computed on first use, because policies score only some of the
@@ -47,35 +48,60 @@ public final class Deliveries {
      */
     private final long[] @Nullable [] arrival;
 
-    private Deliveries(WiringProblem problem, int[] partners, int own, int[] sources, boolean oneWay) {
+    /** The result of {@link #firsts} for each linked peer; null until it is first read. */
+    private int @Nullable [] firsts;
+
+    private Deliveries(int[] partners, int own, int blocks, IntFunction<long[]> rows) {
         this.partners = partners;
         this.own = own;
-        this.blocks = sources.length;
-        this.algebra = problem.algebra();
-        this.paths = new BlockPaths(problem, sources);
-        this.lastHops = new int[problem.overlay().peers()];
+        this.blocks = blocks;
+        this.rows = rows;
         this.arrival = new long[partners.length + 1][];
+    }
+
+    /** @param times gives the arrival times through the peer with an id */
+    private static Deliveries known(int[] partners, int own, int blocks, IntFunction<long[]> times) {
+        long[][] rows = Arrays.stream(partners).mapToObj(times).toArray(long[][]::new);
+        return new Deliveries(partners, own, blocks, row -> row < rows.length ? rows[row] : earliest(rows, blocks));
+    }
+
+    private static long[] earliest(long[][] rows, int blocks) {
+        long[] earliest = new long[blocks];
+        Arrays.fill(earliest, NEVER);
+        for (long[] row : rows) {
+            for (int block = 0; block < blocks; block++) {
+                earliest[block] = Math.min(earliest[block], row[block]);
+            }
+        }
+        return earliest;
+    }
+
+    /** Returns the times at which flooded blocks arrive, given the costs of their paths to the sender of the last link. */
+    private static long[] forwarded(PathAlgebra algebra, int[] costs, int[] blocks, int lastHop) {
+        long[] times = new long[blocks.length];
+        for (int i = 0; i < times.length; i++) {
+            int cost = costs[blocks[i]];
+            boolean arrives = cost != PathAlgebra.NO_LINK && lastHop != PathAlgebra.NO_LINK;
+            times[i] = arrives ? time(algebra, algebra.extend(cost, lastHop)) : NEVER;
+        }
+        return times;
+    }
+
+    private static Deliveries estimated(WiringProblem problem, int[] partners, int own, int[] sources, boolean oneWay) {
+        BlockPaths paths = new BlockPaths(problem, sources);
+        int[] lastHops = new int[problem.overlay().peers()];
         for (int partner : partners) {
             lastHops[partner] = lastHop(problem, partner, oneWay);
         }
-    }
-
-    private Deliveries(int[] partners, int own, Arrivals observed) {
-        this.partners = partners;
-        this.own = own;
-        this.blocks = observed.lateness().length;
-        this.algebra = PathAlgebra.ADDITIVE;
-        this.paths = null;
-        this.lastHops = new int[0];
-        this.arrival = new long[partners.length + 1][];
-        long[] earliest = new long[blocks];
-        Arrays.fill(earliest, NEVER);
-        for (int i = 0; i < partners.length; i++) {
-            long[] times = observed.times(partners[i], NEVER);
-            Arrays.setAll(earliest, block -> Math.min(earliest[block], times[block]));
-            arrival[i] = times;
-        }
-        arrival[partners.length] = earliest;
+        return new Deliveries(partners, own, sources.length, row -> {
+            IntStream senders = row == partners.length ? Arrays.stream(partners) : IntStream.of(partners[row]);
+            long[] costs = paths.over(
+                    senders.filter(peer -> lastHops[peer] != PathAlgebra.NO_LINK)
+                            .toArray(),
+                    lastHops);
+            Arrays.setAll(costs, block -> time(problem.algebra(), costs[block]));
+            return costs;
+        });
     }
 
     /**
@@ -112,14 +138,19 @@ public final class Deliveries {
                 .toArray();
         int[] partners = Arrays.copyOf(own, own.length + others.length);
         System.arraycopy(others, 0, partners, own.length, others.length);
-        return observed != null
-                ? new Deliveries(partners, own.length, observed)
-                : new Deliveries(
-                        copied ? problem.withCosts(problem.overlay().copy(), problem.linkCosts()) : problem,
-                        partners,
-                        own.length,
-                        sources(problem, blocks, weighted),
-                        all.access() != null && all.access().oneWay());
+        if (observed != null) {
+            return known(partners, own.length, observed.lateness().length, peer -> observed.times(peer, NEVER));
+        }
+        boolean oneWay = all.access() != null && all.access().oneWay();
+        FloodedBlocks floods = all.floods();
+        if (floods != null) {
+            int[] scored = floods.scoredBy(problem.self(), blocks);
+            IntFunction<long[]> times =
+                    peer -> forwarded(problem.algebra(), floods.costs()[peer], scored, lastHop(problem, peer, oneWay));
+            return known(partners, own.length, scored.length, times);
+        }
+        WiringProblem lasting = copied ? problem.withCosts(problem.overlay().copy(), problem.linkCosts()) : problem;
+        return estimated(lasting, partners, own.length, sources(problem, blocks, weighted), oneWay);
     }
 
     private static int[] sources(WiringProblem problem, int blocks, boolean weighted) {
@@ -160,7 +191,7 @@ public final class Deliveries {
      */
     private static int lastHop(WiringProblem problem, int partner, boolean oneWay) {
         int announced = problem.overlay().cost(partner, problem.self());
-        return announced == PathAlgebra.NO_LINK && !oneWay ? problem.linkCosts()[partner] : announced;
+        return announced == PathAlgebra.NO_LINK && !oneWay ? problem.linkCost(partner) : announced;
     }
 
     /** Returns the neighbours, ascending, followed by the other partners, ascending. The caller must not modify the array. */
@@ -180,13 +211,28 @@ public final class Deliveries {
 
     /** Counts the messages that each neighbour delivers before the other neighbours. Other partners do not compete. */
     public int[] firstsAmongNeighbours() {
-        int[] counts = new int[own];
-        for (int block = 0; block < blocks && own > 0; block++) {
-            int first = 0;
-            for (int partner = 1; partner < own; partner++) {
-                first = arrival(partner, block) < arrival(first, block) ? partner : first;
+        return firstsAmong(own);
+    }
+
+    /** Counts the blocks that each of the first {@code count} partners delivers before the others of them. */
+    private int[] firstsAmong(int count) {
+        long[] earliest = new long[blocks];
+        Arrays.fill(earliest, NEVER);
+        int[] winners = new int[blocks];
+        for (int partner = 0; partner < count; partner++) {
+            long[] times = row(partner);
+            for (int block = 0; block < blocks; block++) {
+                if (times[block] < earliest[block]) {
+                    earliest[block] = times[block];
+                    winners[block] = partner;
+                }
             }
-            counts[first] += arrival(first, block) == NEVER ? 0 : 1;
+        }
+        int[] counts = new int[count];
+        for (int block = 0; block < blocks; block++) {
+            if (earliest[block] != NEVER) {
+                counts[winners[block]]++;
+            }
         }
         return counts;
     }
@@ -194,20 +240,13 @@ public final class Deliveries {
     private long[] row(int partner) {
         long[] row = arrival[partner];
         if (row == null) {
-            IntStream senders = partner == partners.length ? Arrays.stream(partners) : IntStream.of(partners[partner]);
-            long[] costs = Objects.requireNonNull(paths)
-                    .over(
-                            senders.filter(peer -> lastHops[peer] != PathAlgebra.NO_LINK)
-                                    .toArray(),
-                            lastHops);
-            row = new long[blocks];
-            Arrays.setAll(row, block -> time(costs[block]));
+            row = rows.apply(partner);
             arrival[partner] = row;
         }
         return row;
     }
 
-    private long time(long path) {
+    private static long time(PathAlgebra algebra, long path) {
         if (path == algebra.unreachable()) {
             return NEVER;
         }
@@ -232,9 +271,11 @@ public final class Deliveries {
      * Returns, for each block, how much later it arrives through the given linked peer than through the fastest one.
      */
     public long[] lateness(int partner) {
+        long[] times = row(partner);
+        long[] earliest = row(partners.length);
         long[] late = new long[blocks];
         for (int block = 0; block < blocks; block++) {
-            late[block] = lateness(partner, block);
+            late[block] = times[block] == NEVER ? NEVER : times[block] - earliest[block];
         }
         return late;
     }
@@ -244,15 +285,10 @@ public final class Deliveries {
      * that comes first in {@link #partners}.
      */
     public int firsts(int partner) {
-        int firsts = 0;
-        for (int block = 0; block < blocks; block++) {
-            boolean first = lateness(partner, block) == 0;
-            for (int other = 0; first && other < partner; other++) {
-                first = lateness(other, block) > 0;
-            }
-            firsts += first ? 1 : 0;
+        if (firsts == null) {
+            firsts = firstsAmong(partners.length);
         }
-        return firsts;
+        return firsts[partner];
     }
 
     /**
@@ -263,19 +299,39 @@ public final class Deliveries {
         if (values.length == 0) {
             return 0;
         }
-        int rank = Math.max(1, (int) StrictMath.ceil(share * values.length));
-        // Keep only the greatest values, in ascending order. Policies ask for high quantiles, so few values need to be
-        // kept.
+        int rank = rank(values.length, share);
+        // Keep only the greatest values, in a heap whose root is the least of them. Policies ask for high quantiles, so
+        // few values need to be kept.
         long[] greatest = Arrays.copyOfRange(values, rank - 1, values.length);
         Arrays.sort(greatest);
         for (int i = 0; i < rank - 1; i++) {
             if (values[i] > greatest[0]) {
-                int found = Arrays.binarySearch(greatest, values[i]);
-                int at = found < 0 ? -found - 2 : found;
-                System.arraycopy(greatest, 1, greatest, 0, at);
-                greatest[at] = values[i];
+                replaceLeast(greatest, values[i]);
             }
         }
         return greatest[0];
+    }
+
+    private static void replaceLeast(long[] heap, long value) {
+        int at = 0;
+        for (int child = 1; child < heap.length; child = 2 * at + 1) {
+            child += child + 1 < heap.length && heap[child + 1] < heap[child] ? 1 : 0;
+            if (heap[child] >= value) {
+                break;
+            }
+            heap[at] = heap[child];
+            at = child;
+        }
+        heap[at] = value;
+    }
+
+    /**
+     * Returns the place of a {@link #quantile} among so many values in ascending order, counted from 1.
+     *
+     * @hidden
+     */
+    @Internal
+    public static int rank(int count, double share) {
+        return Math.max(1, (int) StrictMath.ceil(share * count));
     }
 }

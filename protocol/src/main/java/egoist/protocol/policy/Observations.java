@@ -1,7 +1,6 @@
 package egoist.protocol.policy;
 
 import egoist.protocol.policy.Reads.Input;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,10 +12,9 @@ import org.jspecify.annotations.Nullable;
  * {@link WiringProblem#memory} unwraps that state, so the policy sees no difference.
  *
  * @param own the memory that the policy returned last
- * @param arrivals null if deliveries are to be estimated from the links
+ * @param arrivals null if no published messages are scored
  * @param view the nearby peers found by a peer that knows only a sample of the overlay
- * @param firsts how many messages each neighbour delivered first, if the simulator has computed that for all peers at
- *     once
+ * @param floods the blocks that the simulator has flooded for all peers at once, if it has
  * @param linkCounts by id, the number of links that a member has reported, or -1; null if the overlay has all links
  * @param landmarks null if the distances to the landmarks are to be computed from the overlay
  * @param access null if the policy may read everything
@@ -28,21 +26,13 @@ public record Observations(
         @Nullable LinkFacts facts,
         @Nullable Arrivals arrivals,
         int @Nullable [] view,
-        @Nullable Firsts firsts,
+        @Nullable FloodedBlocks floods,
         int @Nullable [] linkCounts,
         @Nullable LandmarkDistances landmarks,
         @Nullable Access access,
         @Nullable Call call,
         @Nullable PolicyOutbox outbox)
         implements Memory {
-
-    /** For each of a peer's neighbours, ascending, the number of messages that it delivered before the others. */
-    public record Firsts(int[] neighbours, int[] counts) {
-        int of(int peer) {
-            int at = Arrays.binarySearch(neighbours, peer);
-            return at < 0 ? 0 : counts[at];
-        }
-    }
 
     /**
      * What a user's policy may read.
@@ -66,43 +56,43 @@ public record Observations(
     }
 
     public Observations withOwn(Memory other) {
-        return new Observations(other, facts, arrivals, view, firsts, linkCounts, landmarks, access, call, outbox);
+        return new Observations(other, facts, arrivals, view, floods, linkCounts, landmarks, access, call, outbox);
     }
 
     public Observations withFacts(@Nullable LinkFacts other) {
-        return new Observations(own, other, arrivals, view, firsts, linkCounts, landmarks, access, call, outbox);
+        return new Observations(own, other, arrivals, view, floods, linkCounts, landmarks, access, call, outbox);
     }
 
     public Observations withArrivals(Arrivals other) {
-        return new Observations(own, facts, other, view, firsts, linkCounts, landmarks, access, call, outbox);
+        return new Observations(own, facts, other, view, floods, linkCounts, landmarks, access, call, outbox);
     }
 
     public Observations withView(int[] other) {
-        return new Observations(own, facts, arrivals, other, firsts, linkCounts, landmarks, access, call, outbox);
+        return new Observations(own, facts, arrivals, other, floods, linkCounts, landmarks, access, call, outbox);
     }
 
-    public Observations withFirsts(@Nullable Firsts other) {
+    public Observations withFloods(@Nullable FloodedBlocks other) {
         return new Observations(own, facts, arrivals, view, other, linkCounts, landmarks, access, call, outbox);
     }
 
     public Observations withLinkCounts(int @Nullable [] other) {
-        return new Observations(own, facts, arrivals, view, firsts, other, landmarks, access, call, outbox);
+        return new Observations(own, facts, arrivals, view, floods, other, landmarks, access, call, outbox);
     }
 
     public Observations withLandmarks(@Nullable LandmarkDistances other) {
-        return new Observations(own, facts, arrivals, view, firsts, linkCounts, other, access, call, outbox);
+        return new Observations(own, facts, arrivals, view, floods, linkCounts, other, access, call, outbox);
     }
 
     public Observations withAccess(@Nullable Access other) {
-        return new Observations(own, facts, arrivals, view, firsts, linkCounts, landmarks, other, call, outbox);
+        return new Observations(own, facts, arrivals, view, floods, linkCounts, landmarks, other, call, outbox);
     }
 
     public Observations withCall(Call other) {
-        return new Observations(own, facts, arrivals, view, firsts, linkCounts, landmarks, access, other, outbox);
+        return new Observations(own, facts, arrivals, view, floods, linkCounts, landmarks, access, other, outbox);
     }
 
     public Observations withOutbox(PolicyOutbox other) {
-        return new Observations(own, facts, arrivals, view, firsts, linkCounts, landmarks, access, call, other);
+        return new Observations(own, facts, arrivals, view, floods, linkCounts, landmarks, access, call, other);
     }
 
     /** Returns the letter to handle, or null for a regular decision. */
@@ -117,7 +107,7 @@ public record Observations(
                 facts == null ? null : facts.renumbered(to.ids()),
                 arrivals == null ? null : new Arrivals(to.list(arrivals.peers()), arrivals.lateness()),
                 view == null ? null : to.list(view),
-                firsts,
+                floods,
                 linkCounts == null ? null : to.byId(linkCounts, 0),
                 landmarks == null ? null : landmarks.renumbered(to),
                 access,

@@ -158,11 +158,7 @@ public final class Observed {
 
     /** Returns, for each of the current neighbours in ascending order, how many messages it delivered before the others. */
     public int[] firsts() {
-        all.require(Input.FIRSTS);
-        Observations.Firsts flooded = all.firsts();
-        return flooded == null
-                ? deliveries(Input.FIRSTS).firstsAmongNeighbours()
-                : Arrays.stream(problem.linkableNeighbours()).map(flooded::of).toArray();
+        return deliveries(Input.FIRSTS).firstsAmongNeighbours();
     }
 
     /** Returns the near peers that a peer with a partial view has found, nearest first; null with full views. */

@@ -54,6 +54,11 @@ public interface PolicyHints {
         return false;
     }
 
+    /** Returns whether the sources of the imaginary messages that the policy scores are drawn by their weights. */
+    default boolean weighted() {
+        return false;
+    }
+
     /** Returns whether a decision reads the costs of only a few links, so that its time does not grow with the peers. */
     default boolean readsFewCosts() {
         return false;

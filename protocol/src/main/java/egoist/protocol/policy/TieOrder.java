@@ -45,7 +45,7 @@ public final class TieOrder {
     }
 
     /** Returns the first {@code count} peers of {@link #sorted}, without sorting the others. */
-    static int[] first(long ties, int[] peers, IntToLongFunction key, int count) {
+    public static int[] first(long ties, int[] peers, IntToLongFunction key, int count) {
         if (count == 0 || count >= peers.length) {
             return count == 0 ? new int[0] : sorted(ties, peers, key);
         }

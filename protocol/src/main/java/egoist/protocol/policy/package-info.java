@@ -26,7 +26,7 @@
  *       {@code SwapOrder} and {@code LinkChoice}. {@code TwoWayLinks} helps policies whose links carry traffic in both
  *       directions.
  *   <li>Simple baselines: {@code KRandom}, {@code KClosest}, {@code KRegular} and {@code FullMesh}.
- *   <li>Markers that change how a built-in policy is run: {@code BlockScoring}, {@code LandmarkRule},
+ *   <li>Markers that change how a built-in policy is run: {@code LandmarkRule},
  *       {@code CompactReader} and {@code SeeksAllPaths}. {@code PolicyHints} lets the simulator or node skip work, and
  *       {@code PolicyHooks} adapts a policy to one simulation.
  * </ul>

@@ -42,6 +42,16 @@ public final class SplitMix64 implements RandomGenerator {
         return z ^ (z >>> 31);
     }
 
+    /** Returns what {@link #nextLong()} would return after {@code skipped} other calls of it, without changing the state. */
+    public long peek(int skipped) {
+        return mix(state + (skipped + 1L) * STEP);
+    }
+
+    /** Has the effect of so many calls of {@link #nextLong()}. */
+    public void skip(int calls) {
+        state += calls * STEP;
+    }
+
     @Override
     public long nextLong() {
         state += STEP;

@@ -1,9 +1,6 @@
 package egoist.protocol.policy.published;
 
-import egoist.protocol.metric.PathAlgebra;
-import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.BlockScoring;
 import egoist.protocol.policy.Deliveries;
 import egoist.protocol.policy.PolicyHints;
 import egoist.protocol.policy.PolicyHooks;
@@ -15,7 +12,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Models how a node of the Cardano blockchain periodically replaces its slowest neighbours (the peer selection governor
@@ -26,38 +22,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param churn the share of the links that are replaced at each periodic choice of links, rounded down but at least one
  * @param blocks the number of blocks between two such choices
- * @param validationMicros the time that a peer takes to pass a block on
  * @param weighted whether the peers that publish blocks are drawn by their weights instead of uniformly
  */
-public record CardanoChurn(double churn, int blocks, int validationMicros, boolean weighted)
-        implements PolicyHooks, PolicyHints, BlockScoring {
+public record CardanoChurn(double churn, int blocks, boolean weighted) implements PolicyHooks, PolicyHints {
     /** Keeps a product such as 0.29 * 100 from being rounded down to 28. */
     private static final double ROUNDING = 1e-9;
-
-    /** Each thread's overlay for the costs with validation, which is too large to allocate for each decision. */
-    private static final ThreadLocal<Overlay> REUSABLE = ThreadLocal.withInitial(() -> new Overlay(0, 1));
-
-    @Override
-    public int[] sources(int[] members, int @Nullable [] weights, long seed) {
-        return Deliveries.draw(members, weighted ? weights : null, blocks, seed);
-    }
-
-    @Override
-    public int hopCost(int linkCost) {
-        return linkCost == PathAlgebra.NO_LINK
-                ? linkCost
-                : (int) Math.min((long) linkCost + validationMicros, PathAlgebra.MAX_LINK_COST);
-    }
-
-    private WiringProblem withValidation(WiringProblem problem) {
-        if (validationMicros == 0) {
-            return problem;
-        }
-        Overlay overlay = problem.overlay().copy(this::hopCost, REUSABLE.get());
-        REUSABLE.set(overlay);
-        return problem.withCosts(
-                overlay, Arrays.stream(problem.linkCosts()).map(this::hopCost).toArray());
-    }
 
     @Override
     public Wiring choose(WiringProblem given) {
@@ -67,8 +36,7 @@ public record CardanoChurn(double churn, int blocks, int validationMicros, boole
         if (hot.length < problem.degree()) {
             return next.add(hot).fill().wiring();
         }
-        int[] scores =
-                problem.observations().firsts() != null ? problem.observed().firsts() : scores(problem);
+        int[] scores = scores(problem);
         long[] ties = IntStream.range(0, hot.length)
                 .mapToLong(index -> next.random().nextLong())
                 .toArray();
@@ -86,13 +54,12 @@ public record CardanoChurn(double churn, int blocks, int validationMicros, boole
 
     /** Counts the blocks that each hot peer delivers before the other hot peers. Peers that link here do not compete. */
     int[] scores(WiringProblem problem) {
-        return Deliveries.duringDecision(withValidation(problem), blocks, weighted)
-                .firstsAmongNeighbours();
+        return Deliveries.duringDecision(problem, blocks, weighted).firstsAmongNeighbours();
     }
 
     @Override
     public WiringPolicy withWeightedSources() {
-        return new CardanoChurn(churn, blocks, validationMicros, true);
+        return new CardanoChurn(churn, blocks, true);
     }
 
     @Override

@@ -42,7 +42,7 @@ public final class CloseAndRandom implements WiringPolicy, PolicyHints {
         WiringProblem problem = TwoWayLinks.withRoom(any.forLinks(linkUse()), mostLinks);
         Neighbours next = new Neighbours(problem);
         int count = (int) Math.round(close * problem.degree());
-        return next.add(next.closest(problem, count))
+        return next.add(next.closest(count))
                 .add(problem.linkableNeighbours())
                 .fill()
                 .wiring();

@@ -20,17 +20,17 @@ final class Neighbours {
     /** So many of the nearest peers, for each link, usually include enough that do not link to the deciding peer. */
     private static final int NEAREST_PER_LINK = 4;
 
+    private final WiringProblem problem;
     private final SplitMix64 random;
-    private final int[] linkable;
     private final IntPredicate linksHere;
     private final int[] picked;
     private int count;
 
     Neighbours(WiringProblem problem) {
+        this.problem = problem;
         this.random = new SplitMix64(problem.seed());
-        this.linkable = problem.linkable();
         this.linksHere = problem.observed()::linksHere;
-        this.picked = new int[Math.min(problem.degree(), linkable.length)];
+        this.picked = new int[problem.degree()];
     }
 
     /** Returns those of the given peers that the deciding peer can link to. */
@@ -47,18 +47,24 @@ final class Neighbours {
      * Returns the candidates that do not already link to the deciding peer, or all candidates if too few such peers
      * remain to fill the wiring.
      */
-    int[] acquaintable() {
+    int[] acquaintable(int[] linkable) {
         int[] free = Arrays.stream(linkable).filter(linksHere.negate()).toArray();
         return free.length < picked.length ? linkable : free;
     }
 
     /** Returns the closest {@link #acquaintable} peers. It tries the nearest first, because checking all is slow. */
-    int[] closest(WiringProblem problem, int wanted) {
+    int[] closest(int wanted) {
+        if (wanted == 0) {
+            return new int[0];
+        }
+        int[] linkable = problem.linkable();
         int needed = Math.max(wanted, picked.length);
         int[] free = Arrays.stream(KClosest.best(problem, linkable, NEAREST_PER_LINK * needed))
                 .filter(linksHere.negate())
                 .toArray();
-        return free.length >= needed ? Arrays.copyOf(free, wanted) : KClosest.best(problem, acquaintable(), wanted);
+        return free.length >= needed
+                ? Arrays.copyOf(free, wanted)
+                : KClosest.best(problem, acquaintable(linkable), wanted);
     }
 
     /** Whether the set of neighbours being built has reached the allowed number of links. */
@@ -81,7 +87,7 @@ final class Neighbours {
      */
     Neighbours add(int... peers) {
         for (int peer : peers) {
-            if (!full() && Arrays.binarySearch(linkable, peer) >= 0 && !contains(peer)) {
+            if (!full() && !contains(peer) && problem.isLinkable(peer)) {
                 picked[count++] = peer;
             }
         }
@@ -99,9 +105,9 @@ final class Neighbours {
             if (full()) {
                 break;
             }
-            int[] pool = new int[linkable.length];
+            int[] pool = problem.linkable();
             int size = 0;
-            for (int peer : linkable) {
+            for (int peer : pool) {
                 if (linksHere.test(peer) == known && Arrays.binarySearch(givenUpInOrder, peer) < 0) {
                     pool[size++] = peer;
                 }

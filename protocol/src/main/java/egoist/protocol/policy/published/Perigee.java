@@ -12,6 +12,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Models Perigee, a neighbour selection policy for blockchain networks (Mao, Deb, Venkatakrishnan, Kannan, Srinivasan,
@@ -100,6 +101,11 @@ public final class Perigee implements PolicyHooks, PolicyHints {
     }
 
     @Override
+    public boolean weighted() {
+        return weighted;
+    }
+
+    @Override
     public WiringPolicy withWeightedSources() {
         return new Perigee(score, blocks, percentile, explored, confidenceMs, true);
     }
@@ -152,33 +158,43 @@ public final class Perigee implements PolicyHooks, PolicyHints {
      * neighbours before it.
      */
     private int[] greedy(Deliveries heard, int[] present) {
+        long[][] lateness =
+                IntStream.range(0, present.length).mapToObj(heard::lateness).toArray(long[][]::new);
         long[] soFar = new long[heard.messages()];
         Arrays.fill(soFar, Deliveries.NEVER);
+        int rank = Deliveries.rank(soFar.length, percentile);
         boolean[] taken = new boolean[present.length];
         int[] order = new int[present.length];
         for (int place = 0; place < present.length; place++) {
             int best = -1;
             long least = 0;
             for (int candidate = 0; candidate < present.length; candidate++) {
-                if (!taken[candidate]) {
-                    long joint = percentileOf(together(soFar, heard, candidate));
-                    if (best < 0 || joint < least) {
-                        best = candidate;
-                        least = joint;
-                    }
+                // Counting shows faster than the percentile itself whether that would be less.
+                if (!taken[candidate] && (best < 0 || countBelow(least, soFar, lateness[candidate]) >= rank)) {
+                    best = candidate;
+                    least = percentileOf(together(soFar, lateness[candidate]));
                 }
             }
             taken[best] = true;
             order[place] = present[best];
-            soFar = together(soFar, heard, best);
+            soFar = together(soFar, lateness[best]);
         }
         return order;
     }
 
-    private static long[] together(long[] soFar, Deliveries heard, int partner) {
-        long[] joint = soFar.clone();
+    /** Counts the blocks whose delay is below a limit in either array. */
+    private static int countBelow(long limit, long[] soFar, long[] lateness) {
+        long count = 0;
+        for (int block = 0; block < soFar.length; block++) {
+            count += ((soFar[block] - limit) | (lateness[block] - limit)) >>> 63;
+        }
+        return (int) count;
+    }
+
+    private static long[] together(long[] soFar, long[] lateness) {
+        long[] joint = new long[soFar.length];
         for (int block = 0; block < joint.length; block++) {
-            joint[block] = Math.min(joint[block], heard.lateness(partner, block));
+            joint[block] = Math.min(soFar[block], lateness[block]);
         }
         return joint;
     }

@@ -52,13 +52,7 @@ public final class PublishedPolicies {
                                 Parameter.number(
                                         "churn", 0.2, 0, 1, "share of the links replaced in each epoch, at least one"),
                                 Parameter.integer("blocks", 180, 1, 10_000, "blocks flooded in an epoch")),
-                        p -> LimitedLinks.of(
-                                new CardanoChurn(
-                                        p.number("churn"),
-                                        p.integer("blocks"),
-                                        Math.toIntExact(p.micros(CountedHops.VALIDATION.name())),
-                                        false),
-                                p));
+                        p -> judged(new CardanoChurn(p.number("churn"), p.integer("blocks"), false), p));
     }
 
     private static Registry<WiringPolicy> addShaping(Registry<WiringPolicy> registry) {

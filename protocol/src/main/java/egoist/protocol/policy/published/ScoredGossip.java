@@ -3,6 +3,7 @@ package egoist.protocol.policy.published;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Deliveries;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.PolicyHints;
 import egoist.protocol.policy.PolicyHooks;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
@@ -32,7 +33,7 @@ import java.util.Optional;
  *       equal for all peers in this model.
  * </ul>
  */
-public final class ScoredGossip implements PolicyHooks {
+public final class ScoredGossip implements PolicyHooks, PolicyHints {
     /**
      * The policy's memory: the scores that neighbours have earned by delivering messages first. Peers that are not
      * listed have a score of 0.
@@ -86,6 +87,11 @@ public final class ScoredGossip implements PolicyHooks {
     }
 
     @Override
+    public boolean weighted() {
+        return weighted;
+    }
+
+    @Override
     public WiringPolicy withWeightedSources() {
         return new ScoredGossip(blocks, threshold, best, decay, true);
     }
@@ -111,8 +117,7 @@ public final class ScoredGossip implements PolicyHooks {
                 .toArray();
         int kept = (int) Math.round(best * mesh.length);
         next.add(Arrays.copyOf(Ranking.descending(mesh, scores::of), kept));
-        long[] lots = next.random().longs(problem.overlay().peers()).toArray();
-        return next.add(Ranking.ascending(grafted, peer -> lots[peer])).wiring();
+        return next.add(Ranking.ascending(grafted, next.random()::peek)).wiring();
     }
 
     private Scores scores(WiringProblem problem, Deliveries heard, int[] peers) {

@@ -3,7 +3,6 @@ package egoist.protocol.policy.published;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.ConflictException;
 import egoist.protocol.policy.Deliveries;
-import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.PolicyHints;
 import egoist.protocol.policy.PolicyHooks;
 import egoist.protocol.policy.Reads;
@@ -64,6 +63,11 @@ public final class Scramble implements PolicyHooks, PolicyHints {
     }
 
     @Override
+    public boolean weighted() {
+        return weighted;
+    }
+
+    @Override
     public WiringPolicy withWeightedSources() {
         return new Scramble(close, random, blocks, true);
     }
@@ -72,7 +76,7 @@ public final class Scramble implements PolicyHooks, PolicyHints {
     public Wiring choose(WiringProblem given) {
         WiringProblem problem = given.forLinks(linkUse());
         Neighbours next = new Neighbours(problem);
-        int[] closest = KClosest.best(problem, next.acquaintable(), (int) Math.round(close * problem.degree()));
+        int[] closest = next.closest((int) Math.round(close * problem.degree()));
         next.add(closest);
         int[] scored = Arrays.stream(problem.linkableNeighbours())
                 .filter(peer -> !next.contains(peer))
@@ -84,8 +88,8 @@ public final class Scramble implements PolicyHooks, PolicyHints {
         if (heard.messages() == 0) {
             return next.add(scored).wiring();
         }
-        long[] earned = earned(heard, scored, problem.overlay().peers());
-        int[] best = Ranking.descending(scored, peer -> earned[peer]);
+        long[] earned = earned(heard, scored);
+        int[] best = Ranking.descending(scored, peer -> earned[Arrays.binarySearch(scored, peer)]);
         int kept = kept(problem.degree(), closest.length);
         int[] refused = Arrays.copyOfRange(best, Math.min(kept, best.length), best.length);
         return next.add(Arrays.copyOf(best, Math.min(kept, best.length)))
@@ -103,24 +107,24 @@ public final class Scramble implements PolicyHooks, PolicyHints {
     }
 
     /**
-     * Returns each neighbour's score by peer id: the total time by which it beat the second-fastest neighbour on the
+     * Returns the score of each of the ascending {@code scored} neighbours: the total time by which it beat the second-fastest neighbour on the
      * blocks that it delivered first.
      */
-    private static long[] earned(Deliveries heard, int[] scored, int peers) {
-        long[] earned = new long[peers];
+    private static long[] earned(Deliveries heard, int[] scored) {
+        int[] partners = Arrays.stream(scored)
+                .map(peer -> Arrays.binarySearch(heard.partners(), 0, heard.neighbours(), peer))
+                .toArray();
+        long[] earned = new long[scored.length];
         for (int block = 0; block < heard.messages(); block++) {
             int winner = -1;
             long first = Deliveries.NEVER;
             long second = Deliveries.NEVER;
-            for (int i = 0; i < heard.neighbours(); i++) {
-                if (Arrays.binarySearch(scored, heard.partners()[i]) < 0) {
-                    continue;
-                }
-                long time = heard.arrival(i, block);
+            for (int i = 0; i < scored.length; i++) {
+                long time = heard.arrival(partners[i], block);
                 if (time < first) {
                     second = first;
                     first = time;
-                    winner = heard.partners()[i];
+                    winner = i;
                 } else {
                     second = Math.min(second, time);
                 }

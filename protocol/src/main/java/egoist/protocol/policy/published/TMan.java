@@ -46,10 +46,7 @@ public final class TMan implements WiringPolicy, PolicyHints {
     @Override
     public Wiring choose(WiringProblem problem) {
         int[] best = KClosest.best(problem, merged(problem), problem.degree());
-        // Filling lists all linkable peers, and is rarely needed.
-        return best.length == problem.degree()
-                ? Wiring.of(best)
-                : new Neighbours(problem).add(best).fill().wiring();
+        return new Neighbours(problem).add(best).fill().wiring();
     }
 
     @Override

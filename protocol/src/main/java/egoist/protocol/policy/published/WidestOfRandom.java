@@ -34,16 +34,13 @@ public final class WidestOfRandom implements WiringPolicy, PolicyHints {
     }
 
     private static int[] subset(WiringProblem problem) {
-        int[] pool = problem.linkable();
         int[] known = problem.memory() instanceof Subset before ? before.peers() : new int[0];
-        int[] kept = Arrays.stream(known)
-                .filter(peer -> Arrays.binarySearch(pool, peer) >= 0)
-                .toArray();
+        int[] kept = Neighbours.linkable(problem, known);
         if (kept.length >= 2 * problem.degree()) {
             return kept;
         }
         int[] sorted = Arrays.stream(kept).sorted().toArray();
-        int[] others = Arrays.stream(pool)
+        int[] others = Arrays.stream(problem.linkable())
                 .filter(peer -> Arrays.binarySearch(sorted, peer) < 0)
                 .toArray();
         int missing = Math.min(others.length, 2 * problem.degree() - kept.length);

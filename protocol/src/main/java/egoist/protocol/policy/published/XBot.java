@@ -5,10 +5,12 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Observed;
+import egoist.protocol.policy.PolicyHints;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.runtime.Decision;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.Optional;
@@ -25,7 +27,7 @@ import java.util.stream.IntStream;
  * its number of links. Here a peer changes only its own links, and skips peers that already have too many links. The
  * passive view is refreshed with uniformly random peers.
  */
-public final class XBot implements WiringPolicy {
+public final class XBot implements WiringPolicy, PolicyHints, Decision.Maker {
     /** The policy's memory: the passive view, a changing set of random peers that are candidates for new links. */
     private record Passive(int[] peers) implements Memory {}
 
@@ -53,14 +55,24 @@ public final class XBot implements WiringPolicy {
         this.untouched = untouched;
     }
 
+    @Override
+    public Decision decide(WiringProblem given) {
+        WiringProblem problem = given.forLinks(linkUse());
+        int[] view = passive(problem);
+        return new Decision(choose(problem, view), new Passive(view));
+    }
+
+    @Override
+    public Wiring choose(WiringProblem problem) {
+        return decide(problem).links();
+    }
+
     /**
      * Fills up the links if any are missing, so a lost link is replaced at the peer's next periodic choice. Otherwise
      * changes at most one link. The share {@code untouched} of the links with the highest costs is set aside, and the
      * most expensive of the remaining links is replaced if a cheaper candidate is found.
      */
-    @Override
-    public Wiring choose(WiringProblem given) {
-        WiringProblem problem = given.forLinks(linkUse());
+    private Wiring choose(WiringProblem problem, int[] view) {
         int[] active = problem.linkableNeighbours();
         Neighbours next = new Neighbours(problem);
         if (active.length < problem.degree()) {
@@ -69,7 +81,7 @@ public final class XBot implements WiringPolicy {
         int[] byCost = KClosest.best(problem, active, active.length);
         int optimised = active.length - (int) Math.round(untouched * active.length);
         Observed observed = problem.observed();
-        int[] tried = Arrays.stream(passive(problem))
+        int[] tried = Arrays.stream(view)
                 .filter(peer -> !problem.current().contains(peer) && !observed.linksHere(peer))
                 .filter(peer -> observed.linkCount(peer) < POPULAR * problem.degree())
                 .limit(candidates)
@@ -78,7 +90,7 @@ public final class XBot implements WiringPolicy {
             int candidate = KClosest.best(problem, tried, 1)[0];
             int old = byCost[optimised - 1];
             PathAlgebra algebra = problem.algebra();
-            if (algebra.better(problem.linkCosts()[candidate], problem.linkCosts()[old])) {
+            if (algebra.better(problem.linkCost(candidate), problem.linkCost(old))) {
                 byCost[optimised - 1] = candidate;
             }
         }
@@ -91,27 +103,30 @@ public final class XBot implements WiringPolicy {
      */
     private int[] passive(WiringProblem problem) {
         SplitMix64 random = new SplitMix64(problem.seed() + 1);
-        int[] linkable = problem.linkable();
         int[] before = problem.memory() instanceof Passive passiveView
                 ? Neighbours.linkable(problem, passiveView.peers())
                 : new int[0];
-        long[] lots = random.longs(problem.overlay().peers()).toArray();
+        // The generator's first numbers are the lots, one for each id.
+        SplitMix64 lots = random.copy();
+        random.skip(problem.overlay().peers());
         int[] kept = Arrays.copyOf(
-                Ranking.ascending(before, peer -> lots[peer]),
-                Math.max(0, Math.min(before.length, passive - shuffled)));
-        int[] fresh = random.ints(linkable.length == 0 ? 0 : passive - kept.length, 0, Math.max(1, linkable.length))
-                .map(at -> linkable[at])
-                .toArray();
+                Ranking.ascending(before, lots::peek), Math.max(0, Math.min(before.length, passive - shuffled)));
+        int[] fresh = problem.drawLinkable(passive - kept.length, random);
         int[] all = IntStream.concat(Arrays.stream(kept), Arrays.stream(fresh))
                 .distinct()
                 .toArray();
-        return Ranking.descending(all, peer -> lots[peer]);
+        return Ranking.descending(all, lots::peek);
     }
 
     @Override
     public Memory remember(WiringProblem given, Wiring chosen) {
         WiringProblem problem = given.forLinks(linkUse());
         return new Passive(passive(problem));
+    }
+
+    @Override
+    public boolean readsFewCosts() {
+        return true;
     }
 
     /** The peer's own partial view is the passive view. */

@@ -62,14 +62,22 @@ public final class CountedHops implements PolicyDecorator {
         return micros == 0 ? policy : new CountedHops(policy, micros);
     }
 
-    /** Returns whether a policy counts a validation time. */
-    static boolean wraps(WiringPolicy policy) {
-        return policy instanceof PolicyDecorator wrapper && wrapper.countsHops();
+    /** Returns the validation time that a policy counts, or 0. */
+    public static int microsOf(WiringPolicy policy) {
+        return policy instanceof PolicyDecorator wrapper ? wrapper.hopMicros() : 0;
+    }
+
+    /**
+     * Returns whether the validation time matters to a policy only as a part of flooded blocks' paths. The built-in
+     * policies that score deliveries read no other paths, and the same time on each link leaves the links' order as it is.
+     */
+    static boolean affectsOnlyFloods(WiringPolicy policy) {
+        return PolicyInputs.observesDeliveries(policy) && !DeclaredPolicy.wraps(policy);
     }
 
     @Override
-    public boolean countsHops() {
-        return true;
+    public int hopMicros() {
+        return hopMicros;
     }
 
     @Override
@@ -89,15 +97,19 @@ public final class CountedHops implements PolicyDecorator {
 
     private WiringProblem longer(WiringProblem given) {
         WiringProblem problem = given.forLinks(linkUse());
-        Overlay overlay = problem.overlay().copy(this::longer, reusable.get());
+        if (problem.observations().floods() != null && affectsOnlyFloods(policy)) {
+            return problem;
+        }
+        Overlay overlay = problem.overlay().copy(cost -> longer(cost, hopMicros), reusable.get());
         reusable.set(overlay);
         int[] linkCosts = Arrays.stream(problem.linkCosts())
-                .map(cost -> cost == PathAlgebra.NO_LINK ? cost : longer(cost))
+                .map(cost -> cost == PathAlgebra.NO_LINK ? cost : longer(cost, hopMicros))
                 .toArray();
         return problem.withCosts(overlay, linkCosts);
     }
 
-    private int longer(int cost) {
+    /** Returns the delay of a link together with a validation time. */
+    public static int longer(int cost, int hopMicros) {
         return (int) Math.min((long) cost + hopMicros, PathAlgebra.MAX_LINK_COST);
     }
 }

@@ -85,12 +85,6 @@ public record DeclaredPolicy(WiringPolicy policy, boolean weighted, RunFacts run
         return wraps(policy) && policy.reads(degree).allows(Input.LINK_COUNTS);
     }
 
-    /** Returns whether a user's policy draws the sources of assumed messages by their weights. */
-    public static boolean isWeighted(WiringPolicy policy) {
-        DeclaredPolicy declared = in(policy);
-        return declared != null && declared.weighted;
-    }
-
     private static @Nullable DeclaredPolicy in(WiringPolicy policy) {
         return policy instanceof PolicyDecorator wrapper ? wrapper.declared() : null;
     }

@@ -83,9 +83,9 @@ public interface PolicyDecorator extends PolicyHooks, PolicyHints, Decision.Make
         return RingSetting.isSet(policy());
     }
 
-    /** Returns whether a validation time is added to each link's delay. */
-    default boolean countsHops() {
-        return CountedHops.wraps(policy());
+    /** Returns the validation time that is added to each link's delay. */
+    default int hopMicros() {
+        return CountedHops.microsOf(policy());
     }
 
     /** A wrapper that overrides {@link #choose} must override this method too. */
@@ -207,6 +207,11 @@ public interface PolicyDecorator extends PolicyHooks, PolicyHints, Decision.Make
     @Override
     default boolean looksUpCandidates() {
         return PolicyHints.of(policy()).looksUpCandidates();
+    }
+
+    @Override
+    default boolean weighted() {
+        return PolicyHints.of(policy()).weighted();
     }
 
     @Override

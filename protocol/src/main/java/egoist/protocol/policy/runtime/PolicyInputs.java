@@ -5,7 +5,6 @@ import egoist.protocol.policy.PolicyHooks;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
-import egoist.protocol.policy.WiringPolicy.LinkUse;
 
 /**
  * Derives what the simulator or node must prepare for a neighbour selection policy from the inputs that the policy
@@ -32,12 +31,20 @@ public final class PolicyInputs {
                 policy, part -> part.reads(DeclaredPolicy.ANY_DEGREE).scoresDeliveries());
     }
 
+    /** Returns the number of imaginary messages that a policy scores in a decision. */
+    public static int blocks(WiringPolicy policy, int degree) {
+        Reads reads = policy.reads(degree);
+        return Math.max(
+                reads.has(Input.DELIVERIES) ? reads.count(Input.DELIVERIES) : 0,
+                reads.has(Input.FIRSTS) ? reads.count(Input.FIRSTS) : 0);
+    }
+
     /**
-     * Returns how many of the nearest peers a policy needs to see, or {@link #ALL_PEERS}. Any other value lets a large
+     * Returns how many of the nearest peers a policy needs to see, or {@link #ALL_PEERS}. Any other value lets a
      * simulation in the mode {@code game} prepare the policy's input in constant time. The input then lists only the
-     * choosing peer, its neighbours, its successor on the ring, a few random peers, and that many of the nearest peers
-     * that have room for a link and are not yet connected to it. The policy must then read the overlay with
-     * {@code Overlay.first}, not with {@code stride}.
+     * choosing peer, its linked peers, a few random peers, and that many of the nearest peers that have room for a link
+     * and are not yet connected to it. The policy must then read the overlay with {@code Overlay.first}, not with
+     * {@code stride}.
      *
      * @param degree the number of links that the peer opens
      */
@@ -46,15 +53,17 @@ public final class PolicyInputs {
         if (!reads.isDeclared()) {
             return PolicyHints.of(policy).looksUpCandidates() ? 0 : ALL_PEERS;
         }
-        // A flood over the overlay reaches a peer only over those of its own links that are used both ways.
-        boolean floods = reads.has(Input.FIRSTS) && policy.linkUse() == LinkUse.ONE_WAY;
         // Without a wrapper that draws the sample, a policy draws its own from all members.
         boolean samples = reads.has(Input.SAMPLE) && !DeclaredPolicy.wraps(policy);
+        // A user's policy may look for the best member by such an input, unless it asks for a sample or finds peers
+        // itself.
+        boolean ranks = DeclaredPolicy.wraps(policy)
+                && reads.hasAny(Input.WEIGHTS, Input.LINK_COUNTS, Input.KEYS, Input.GROUPS)
+                && !reads.has(Input.SAMPLE)
+                && !PolicyMessaging.isUsedBy(policy);
         // Counting hops copies the whole overlay for each decision, so a short list would save no time.
-        boolean needsAll = floods
-                || samples
-                || CountedHops.wraps(policy)
-                || reads.hasAny(Input.COSTS, Input.VIEW, Input.LINKS, Input.DELIVERIES);
+        boolean copies = CountedHops.microsOf(policy) > 0 && !CountedHops.affectsOnlyFloods(policy);
+        boolean needsAll = samples || ranks || copies || reads.hasAny(Input.COSTS, Input.VIEW, Input.LINKS);
         return needsAll ? ALL_PEERS : reads.count(Input.NEAREST);
     }
 }

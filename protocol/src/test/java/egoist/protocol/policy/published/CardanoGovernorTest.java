@@ -6,12 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Arrivals;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Observations;
 import egoist.protocol.policy.WiringPolicies;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.runtime.PolicyDecorator;
 import egoist.protocol.random.SplitMix64;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -85,14 +91,19 @@ class CardanoGovernorTest {
             int demoted,
             @Nullable String always,
             @Nullable String sometimes) {
-        CardanoChurn cardano =
-                (CardanoChurn) WiringPolicies.registry().get("cardano").create(Map.of("validation", validation));
+        WiringPolicy cardano = WiringPolicies.registry().get("cardano").create(Map.of("validation", validation));
         WiringProblem world = world(hot, seed);
-        assertArrayEquals(numbers(scores), cardano.scores(world));
+        int[][] scored = new int[1][];
+        PolicyDecorator.mapInner(cardano, inner -> problem -> {
+                    scored[0] = ((CardanoChurn) inner).scores(problem);
+                    return problem.current();
+                })
+                .choose(world);
+        assertArrayEquals(numbers(scores), scored[0]);
 
         // Another seed would draw other blocks, so the further decisions get the scores that were just confirmed.
         Observations counted = Observations.of(Memory.NONE)
-                .withFirsts(new Observations.Firsts(world.current().toArray(), numbers(scores)));
+                .withArrivals(arrivals(world.current().toArray(), numbers(scores)));
         int[] demotions = new int[hot + 1];
         for (int repeat = 0; repeat < REPEATS; repeat++) {
             Wiring next =
@@ -103,6 +114,18 @@ class CardanoGovernorTest {
         }
         assertArrayEquals(numbers(always), peersWith(demotions, count -> count == REPEATS));
         assertArrayEquals(numbers(sometimes), peersWith(demotions, count -> count > 0 && count < REPEATS));
+    }
+
+    /** Returns messages that each arrive from one neighbour only, as many as its score. */
+    private static Arrivals arrivals(int[] neighbours, int[] scores) {
+        List<int[]> messages = new ArrayList<>();
+        for (int first = 0; first < neighbours.length; first++) {
+            int[] lateness = new int[neighbours.length];
+            Arrays.fill(lateness, Arrivals.NEVER);
+            lateness[first] = 0;
+            messages.addAll(Collections.nCopies(scores[first], lateness));
+        }
+        return new Arrivals(neighbours, messages.toArray(int[][]::new));
     }
 
     private static WiringProblem withSeed(WiringProblem problem, long seed) {

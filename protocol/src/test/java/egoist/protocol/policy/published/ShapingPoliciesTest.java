@@ -37,7 +37,9 @@ class ShapingPoliciesTest {
             Neighbours next = new Neighbours(problem);
             int count = random.nextInt(problem.degree() + 1);
             assertArrayEquals(
-                    KClosest.best(problem, next.acquaintable(), count), next.closest(problem, count), "seed " + seed);
+                    KClosest.best(problem, next.acquaintable(problem.linkable()), count),
+                    next.closest(count),
+                    "seed " + seed);
         }
     }
 

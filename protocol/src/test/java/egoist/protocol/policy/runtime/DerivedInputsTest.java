@@ -16,8 +16,8 @@ class DerivedInputsTest {
         "k-closest, 4, false",
         "close-random, 2, false",
         "cardano, 0, true",
-        "perigee-subset, -1, true",
-        "scramble, -1, true",
+        "perigee-subset, 0, true",
+        "scramble, 1, true",
         "t-man, -1, false",
         "x-bot, -1, false",
         "widest-of-random, -1, false",
@@ -31,7 +31,7 @@ class DerivedInputsTest {
             assertEquals(observes, PolicyInputs.observesDeliveries(each));
         }
         assertEquals(
-                PolicyInputs.ALL_PEERS,
+                observes ? nearest : PolicyInputs.ALL_PEERS,
                 PolicyInputs.nearestNeeded(new RingSetting(new CountedHops(policy, 10), false), 4));
     }
 }

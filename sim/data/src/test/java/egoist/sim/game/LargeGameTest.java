@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the code of large games on small ones, by lowering {@code exact-up-to}. */
+/** Checks the code of large games on small ones, by lowering {@code exact-up-to} where that selects it. */
 class LargeGameTest {
     private static final long PENALTY = 100_000_000;
 
@@ -149,11 +149,14 @@ class LargeGameTest {
     void shortlistsGiveTheDecisionsThatAllPeersGive(@TempDir Path folder) throws IOException {
         String matrix =
                 new GeneratedDelays(6).write(folder.resolve("delays.csv")).toString();
+        String large =
+                new GeneratedDelays(210).write(folder.resolve("large.csv")).toString();
         List<LinkCosts> networks = List.of(
-                delays("geographic", Map.of(), 120, 1),
-                delays("geographic", Map.of("access-spread", 0.0), 120, 2),
-                delays("euclidean", Map.of(), 100, 3),
-                delays("matrix", Map.of("file", matrix, "choose", "virtual"), 150, 4));
+                delays("geographic", Map.of(), 220, 1),
+                delays("geographic", Map.of("access-spread", 0.0), 220, 2),
+                delays("euclidean", Map.of(), 210, 3),
+                delays("matrix", Map.of("file", matrix, "choose", "virtual"), 250, 4),
+                delays("matrix", Map.of("file", large), 210, 5));
         List<WiringPolicy> policies = List.of(
                 policy("k-random", Map.of()),
                 policy("k-closest", Map.of()),
@@ -174,8 +177,8 @@ class LargeGameTest {
 
     @Test
     void aGameComputesABoundedNumberOfCostsForEachPeer() {
-        int peers = CostTable.REMEMBERED_PEERS + 1;
-        for (String name : List.of("k-random", "close-random")) {
+        int peers = GamePlan.MANY_PEERS + 1;
+        for (String name : List.of("k-random", "close-random", "scramble", "x-bot")) {
             Counted costs = new Counted(delays("geographic", Map.of(), peers, 1), new AtomicLong());
             CostTable network = table(costs);
             network.largestOfSample();
@@ -301,7 +304,7 @@ class LargeGameTest {
 
     @Test
     void tManComputesOnlyAFewCostsInATurn() {
-        int peers = CostTable.REMEMBERED_PEERS + 1;
+        int peers = GamePlan.MANY_PEERS + 1;
         long costs = costsComputed(policy("t-man", Map.of()), peers, 2);
         assertTrue(costs < 400L * peers, costs / peers + " for each peer");
     }

@@ -9,7 +9,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Draws the random initial links of a {@linkplain GameConfig#large large} overlay for mode {@code game}
+ * Draws the random initial links of over {@value GamePlan#MANY_PEERS} peers for mode {@code game}
  * ({@link WiringGame}), in which peers then take turns to improve their links. This class takes time proportional to
  * the number of links, whereas {@link FirstWirings}, which serves smaller overlays, takes quadratic time.
  *

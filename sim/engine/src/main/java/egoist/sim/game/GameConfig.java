@@ -148,8 +148,8 @@ public record GameConfig(
                     "number of peers from which the cost of an overlay above 'exact-up-to' is measured"));
 
     /**
-     * Returns whether a game of this size avoids every step that is quadratic in the number of peers, apart from the
-     * decisions of policies that need all peers.
+     * Returns whether the paths in an overlay of this size are measured from a sample of the peers. This does not change
+     * the links that peers choose.
      */
     public boolean large(int peers) {
         return peers > exactUpTo;

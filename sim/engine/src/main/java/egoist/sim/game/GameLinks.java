@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A link that carries traffic in both directions appears in the graph as two edges, each with its own cost.
  *
- * <p>In a large overlay with constant costs, the graph is updated only when {@link #overlay} is called, because many
+ * <p>Unless the layout is {@link Layout#SMALL} or the costs change, the graph is updated only when {@link #overlay} is called, because many
  * policies never read it. Callers must therefore not keep the graph across a change of links.
  */
 final class GameLinks {
@@ -54,7 +54,7 @@ final class GameLinks {
     private final Claims claims;
     private final Overlay announced;
     private @Nullable LinkLimits limits;
-    /** For each peer, the peers whose two-way links lead to it. Kept only in a small game with such links. */
+    /** For each peer, the peers whose two-way links lead to it. Kept only in the layout {@link Layout#SMALL}. */
     private final List<TreeSet<Integer>> incoming = new ArrayList<>();
 
     /** For each peer, the wiring that the graph has in place of its current one; null if the graph is up to date. */
@@ -162,7 +162,7 @@ final class GameLinks {
     }
 
     /** Returns the overlay with the costs at which its links deliver flooded messages. */
-    private Overlay delivering() {
+    Overlay delivering() {
         return claims.honest()
                 ? overlay()
                 : DeliveryCosts.of(overlay, network.algebra(), overlay::cost, claims::relays);

@@ -24,10 +24,13 @@ import java.util.function.BooleanSupplier;
  */
 public record GamePlan(boolean grows, boolean sharesVectors, boolean shortlists) {
     /**
-     * The size up to which a small game with groups computes the vectors for each decision. That takes little time
-     * there, and lets the peers of all groups take their turns in one order.
+     * The size up to which shortcuts would save little time. Each decision then lists all peers. With groups it also
+     * computes its own landmark vectors, which lets the peers of all groups take their turns in one order.
      */
-    private static final int FEW_PEERS = 200;
+    static final int FEW_PEERS = 200;
+
+    /** The size above which even the start of a game has no time or memory for anything that covers all pairs of peers. */
+    public static final int MANY_PEERS = 5_000;
 
     /**
      * The policies of a game's peers.
@@ -45,22 +48,21 @@ public record GamePlan(boolean grows, boolean sharesVectors, boolean shortlists)
      * @param indexed whether the network can supply a peer's nearest peers; called only if a policy needs them
      */
     public static GamePlan of(GameConfig config, Players players, boolean honest, BooleanSupplier indexed) {
-        boolean large = config.large(players.peers);
+        boolean few = players.peers <= FEW_PEERS;
         List<WiringPolicy> all = players.policies;
         boolean grows = config.growByJoins()
                 && all.stream().allMatch(RingSetting::isSelfish)
                 && all.stream()
                         .anyMatch(policy ->
                                 PolicyInputs.nearestNeeded(policy, players.mostOpened) == PolicyInputs.ALL_PEERS);
-        boolean sharesVectors = all.stream().anyMatch(GamePlan::hasLandmarks)
-                && config.filter() == 0
-                && (!players.grouped || large || players.peers > FEW_PEERS);
+        boolean sharesVectors =
+                all.stream().anyMatch(GamePlan::hasLandmarks) && config.filter() == 0 && !(players.grouped && few);
         int[] nearest = all.stream()
                 .filter(policy -> !(sharesVectors && hasLandmarks(policy)))
                 .mapToInt(policy -> PolicyInputs.nearestNeeded(policy, players.mostOpened))
                 .sorted()
                 .toArray();
-        boolean shortlists = large
+        boolean shortlists = !few
                 && honest
                 && !grows
                 && !config.foretells()

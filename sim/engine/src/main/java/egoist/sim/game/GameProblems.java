@@ -7,6 +7,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BriefProblems;
 import egoist.protocol.policy.Call;
 import egoist.protocol.policy.Envelope;
+import egoist.protocol.policy.FloodedBlocks;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.LinkFacts;
 import egoist.protocol.policy.Memory;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * ({@link WiringGame}). It builds the policy's input ({@link WiringProblem}), which holds the candidate neighbours, the
  * link costs and the current overlay. It also stores the state and the timers that the policy keeps between turns.
  *
- * <p>Several threads may compute decisions at once while the links do not change. The exception is a large overlay that
+ * <p>Several threads may compute decisions at once while the links do not change. The exception is an overlay that
  * uses {@link Shortlists}, which is not thread-safe.
  */
 final class GameProblems {
@@ -67,10 +68,8 @@ final class GameProblems {
 
     private final @Nullable GameInLinks inLinks;
     private final GameLandmarks landmarks;
+    private final GameFloods floods;
     private long timersHandled;
-
-    /** The scores of the floods in this epoch of a large game, for the peers that read them. */
-    private final Observations.@Nullable Firsts[] firsts;
 
     /**
      * @param degrees the number of links that each peer opens
@@ -106,8 +105,7 @@ final class GameProblems {
         Arrays.fill(memories, Memory.NONE);
         this.inLinks = GameInLinks.of(policy, degrees, links.wirings(), seen);
         this.landmarks = new GameLandmarks(policy, degrees, members, links, seen, seeds);
-        this.firsts = new Observations.@Nullable
-                Firsts[shortlists != null && PolicyInputs.observesDeliveries(policy) ? members.length : 0];
+        this.floods = new GameFloods(policy, degrees, members, seen.algebra(), weights);
     }
 
     /** Returns the ids of all peers. It is always the same array, so that it can be recognised by identity. */
@@ -126,11 +124,14 @@ final class GameProblems {
     }
 
     /** Computes what all peers observe throughout an epoch; returns false if stopped. */
-    boolean beginEpoch(int epoch, long nowMicros, Wiring[] chosen, int threads, BooleanSupplier stopped) {
+    boolean beginEpoch(int epoch, long nowMicros, int threads, BooleanSupplier stopped) {
         landmarks.spread(epoch, nowMicros, threads);
-        return firsts.length == 0
-                || new FloodedBlocks(policy, seen.algebra(), weights)
-                        .score(links.overlay(), chosen, firsts, degrees, seeds.seed("blocks", epoch), stopped);
+        return flood(epoch, stopped);
+    }
+
+    /** Floods the blocks that peers score in an epoch; returns false if stopped. */
+    boolean flood(int epoch, BooleanSupplier stopped) {
+        return floods.flood(links, seeds.seed("blocks", epoch), stopped);
     }
 
     /**
@@ -269,8 +270,9 @@ final class GameProblems {
     /** Adds what the policy observes, and removes the candidates that have refused. */
     private WiringProblem observed(WiringProblem posed, Set<Integer> refusing, long nowMicros) {
         int peer = posed.self();
+        FloodedBlocks blocks = floods.of(peer);
         WiringProblem problem =
-                firsts.length == 0 ? posed : posed.with(posed.observations().withFirsts(firsts[peer]));
+                blocks == null ? posed : posed.with(posed.observations().withFloods(blocks));
         LinkFacts facts = facts(peer, nowMicros);
         if (facts != null) {
             problem = problem.with(problem.observations().withFacts(facts).withLandmarks(landmarks.of(peer)));
@@ -340,9 +342,14 @@ final class GameProblems {
                 || CheckedPolicy.of(policy) != null;
     }
 
-    /** Returns the problem that a peer with its chosen links faces now. */
-    WiringProblem posed(int peer, Wiring current, int[] present, long seed, long nowMicros) {
-        return posed(peer, current, present, seed, other -> true, nowMicros);
+    /** Returns the peers that were present for a decision, which a shortlist does not all have. */
+    int[] present(WiringProblem posed) {
+        return shortlists == null ? posed.members() : members;
+    }
+
+    /** Returns a problem that has all present peers. */
+    WiringProblem amongAll(WiringProblem posed, long nowMicros) {
+        return shortlists == null ? posed : problem(posed.self(), members, posed.current(), posed.seed(), nowMicros);
     }
 
     private WiringProblem posed(
@@ -373,7 +380,8 @@ final class GameProblems {
         }
     }
 
-    private WiringProblem problem(int peer, int[] present, Wiring current, long seed, long nowMicros) {
+    /** Returns the problem that a peer with its chosen links faces now, among all present peers. */
+    WiringProblem problem(int peer, int[] present, Wiring current, long seed, long nowMicros) {
         AllPeers others = new AllPeers(
                 peer,
                 seen,

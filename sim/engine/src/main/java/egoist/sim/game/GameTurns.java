@@ -189,6 +189,9 @@ final class GameTurns {
 
     /** Lets the peers that start without links choose their first ones, before the first epoch; returns false if stopped. */
     boolean chooseFirstLinks(int[] order, BooleanSupplier stopped) {
+        if (PolicyHooks.anyPart(policy, PolicyInputs::choosesFirstLinks) && !problems.flood(-1, stopped)) {
+            return false;
+        }
         for (int peer : order) {
             if (PolicyInputs.choosesFirstLinks(PolicyHooks.forPeer(policy, peer))) {
                 if (stopped.getAsBoolean()) {
@@ -211,7 +214,7 @@ final class GameTurns {
      * @param joining whether a peer is present only from its turn on
      */
     boolean take(int epoch, long nowMicros, int[] order, boolean joining, BooleanSupplier stopped) {
-        if (!problems.beginEpoch(epoch, nowMicros, chosen, threads.getAsInt(), stopped)) {
+        if (!problems.beginEpoch(epoch, nowMicros, threads.getAsInt(), stopped)) {
             return false;
         }
         IntFunction<TurnsAhead.@Nullable Turn> decide =
@@ -437,14 +440,14 @@ final class GameTurns {
                     unchanging
                             && !PolicyHints.of(PolicyHooks.forPeer(policy, peer))
                                     .drawsLots()
-                            && problem.members() == members);
+                            && problems.present(problem) == members);
             return false;
         }
         Wiring choice = screened(peer, decision.choice(), refusing, nowMicros);
         withoutRoom[peer] += decision.choice().size() - choice.size();
         // Only the log needs the members, which a problem may not have listed yet.
-        int[] present = log == null ? members : problem.members();
-        rewire(peer, choice, donates(peer) ? withRing(problem, choice) : choice, present, nowMicros);
+        int[] present = log == null ? members : problems.present(problem);
+        rewire(peer, choice, donates(peer) ? withRing(problem, choice, nowMicros) : choice, present, nowMicros);
         if (paths != null) {
             paths.add(links.overlay(), peer);
         }
@@ -459,10 +462,10 @@ final class GameTurns {
     }
 
     /** A talking policy may choose peers whose costs its problem lacks, so it just keeps its link of the ring. */
-    private Wiring withRing(WiringProblem problem, Wiring choice) {
+    private Wiring withRing(WiringProblem problem, Wiring choice, long nowMicros) {
         return problems.talks(problem.self())
                 ? Mailbox.keepingDonated(choice, links.wirings()[problem.self()], problem.degree())
-                : RingDonation.donate(problem, choice);
+                : RingDonation.donate(problems.amongAll(problem, nowMicros), choice);
     }
 
     private boolean donates(int peer) {
@@ -515,7 +518,7 @@ final class GameTurns {
         ring = !connectivity.stronglyConnected(links.shape(chosen), LinkAcceptance.reachable(policy, members));
         for (int peer : members) {
             Wiring wiring = donates(peer)
-                    ? RingDonation.donate(problems.posed(peer, chosen[peer], members, 0, nowMicros), chosen[peer])
+                    ? RingDonation.donate(problems.problem(peer, members, chosen[peer], 0, nowMicros), chosen[peer])
                     : chosen[peer];
             if (!wiring.equals(links.wirings()[peer])) {
                 install(peer, wiring, Cause.RING, members, nowMicros);

@@ -16,7 +16,8 @@ import egoist.protocol.overlay.Wiring;
  * @param costBefore the peer's cost C_i just before, in thousandths of the metric's unit; unreachable targets count
  *     the penalty M
  * @param costAfter C_i just after, with all other peers' links unchanged
- * @param unreachableBefore the number of targets without a path just before
+ * @param unreachableBefore the number of targets without a path just before; {@link #UNMEASURED} if the costs were not
+ *     computed, which are then NaN
  * @param unreachableAfter the number of targets without a path just after
  * @param backCosts the true cost of the reverse direction of each link of {@code after}; empty if links are used one
  *     way
@@ -33,6 +34,9 @@ public record Rewiring(
         int unreachableBefore,
         int unreachableAfter,
         int[] backCosts) {
+
+    /** Stands for a number of targets that was not computed. */
+    public static final int UNMEASURED = -1;
 
     /** Why the wiring changed. */
     public enum Cause {

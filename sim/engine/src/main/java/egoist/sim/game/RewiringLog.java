@@ -47,6 +47,8 @@ public final class RewiringLog {
     /** The overlay since just before the first pending change. */
     private @Nullable OverlayHistory history;
 
+    private boolean withCosts = true;
+
     /** After a batch has failed, no more are tried, because they would probably fail too. */
     private boolean batchFailed;
 
@@ -104,9 +106,14 @@ public final class RewiringLog {
     /** A change whose costs are not computed yet. */
     private record Change(int peer, Rewiring.Cause cause, Links before, Links after, int[] present) {}
 
+    /** Sets whether the changes up to the next {@link #drain} get the peer's costs, which take two searches each. */
+    void includeCosts(boolean wanted) {
+        withCosts = wanted;
+    }
+
     /** Returns the links of a peer that is about to change them, for {@link #add}. */
     Links beforeChange(int peer, Wiring wiring, Overlay overlay) {
-        if (history == null) {
+        if (history == null && withCosts) {
             history = new OverlayHistory(overlay);
         }
         return links(peer, wiring, overlay);
@@ -137,8 +144,13 @@ public final class RewiringLog {
      * @param present the ids of the peers that count as targets, which must not be modified later
      */
     void add(int peer, Rewiring.Cause cause, Links before, Wiring wiring, Overlay overlay, int[] present) {
-        OverlayHistory past = Objects.requireNonNull(history);
         Links after = links(peer, wiring, overlay);
+        if (!withCosts) {
+            Cost unknown = new Cost(Double.NaN, Rewiring.UNMEASURED);
+            entries.add(entry(peer, cause, before, after, unknown, unknown));
+            return;
+        }
+        OverlayHistory past = Objects.requireNonNull(history);
         past.request(peer);
         for (Links links : List.of(before, after)) {
             for (int hop : links.hops) {

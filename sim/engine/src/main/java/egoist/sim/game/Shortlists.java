@@ -25,27 +25,31 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Speeds up the simulation of large overlays in mode {@code game} ({@link WiringGame}), in which peers choose their
- * links in turn. A peer's neighbour selection policy is offered only a short list of candidates, so that the costs of
- * links to all other peers need not be computed.
+ * Lets a decision in mode {@code game} ({@link WiringGame}) take a time that does not grow with the overlay. A peer's
+ * neighbour selection policy is offered only a short list of candidates, so that the costs of links to all other peers
+ * need not be computed.
  *
- * <p>The list holds the peer's current neighbours and some random peers. It also holds the peer's successor in the
- * order of ids, because the simulator may have to link all peers in a ring to keep the overlay connected. If the policy
- * looks for nearby peers, the list includes as many of the nearest peers as the policy asks for
- * ({@link PolicyInputs#nearestNeeded}). Such a policy therefore finds the same nearest peers as it would without the
- * list. Only random choices differ, because they are drawn from the list instead of from all peers.
+ * <p>The candidates are the peer's current neighbours, a uniform sample of the peers that have room for a link, and as
+ * many of the nearest such peers as the policy asks for ({@link PolicyInputs#nearestNeeded}). A policy therefore finds
+ * the same nearest peers as it would without the list, and its random choices have the same distribution. The members
+ * also include the peers that link to the deciding one. If a sample is hard to find, all peers are listed.
  *
  * <p>This class is not thread-safe. A list is drawn when it is first read, and its costs are computed when they
  * are. All lists share one array of costs, which is valid only until another list's costs are read.
  */
 final class Shortlists {
+    /** The number of draws for each peer of a sample after which too few peers seem to be suitable. */
+    private static final int MAX_DRAWS = 16;
+
     private final WiringPolicy policy;
     private final CostTable costs;
     private final GameLinks links;
     private final IntPredicate accepts;
     private final @Nullable Proximity proximity;
-    /** The number of links at which a peer has no room, as judged by the peers that open the most links. */
-    private final int limit;
+
+    /** For each peer, the number of links at which it has no room; null if no peer has a limit. */
+    private final int @Nullable [] limits;
+
     /** The positions in {@link #proximity} of the peers that have room. */
     private final BitSet withRoom = new BitSet();
 
@@ -53,6 +57,12 @@ final class Shortlists {
 
     /** The list whose costs {@link #linkCosts} holds. */
     private int[] priced = {};
+
+    /** For each peer, whether it is in the sample that is being drawn. */
+    private final boolean[] taken;
+
+    /** The links that peers have opened, each in the opposite direction; null until a policy reads the members. */
+    private @Nullable Overlay openers;
 
     /**
      * Prepares the shortlists of a game that has no links yet.
@@ -68,10 +78,11 @@ final class Shortlists {
         int most = Arrays.stream(degrees).max().orElse(0);
         boolean near = MixedPolicy.parts(policy).stream().anyMatch(part -> PolicyInputs.nearestNeeded(part, most) > 0);
         this.proximity = near ? costs.proximity() : null;
-        this.limit = IntStream.range(0, degrees.length)
+        int[] all = IntStream.range(0, degrees.length)
                 .map(peer -> limit(PolicyHooks.forPeer(policy, peer), degrees[peer]))
-                .max()
-                .orElse(0);
+                .toArray();
+        this.limits = Arrays.stream(all).allMatch(limit -> limit == Integer.MAX_VALUE) ? null : all;
+        this.taken = new boolean[degrees.length];
         this.linkCosts = new int[degrees.length];
         Arrays.fill(linkCosts, PathAlgebra.NO_LINK);
         for (int peer = 0; peer < degrees.length; peer++) {
@@ -86,7 +97,15 @@ final class Shortlists {
 
     /** Takes note that a peer's wiring has changed in the overlay. */
     void rewired(int peer, Wiring before, Wiring after) {
-        if (proximity == null) {
+        if (openers != null) {
+            for (int farEnd : before.neighboursNotIn(after)) {
+                openers.remove(farEnd, peer);
+            }
+            for (int farEnd : after.neighboursNotIn(before)) {
+                openers.add(farEnd, peer, 0);
+            }
+        }
+        if (proximity == null || limits == null) {
             return;
         }
         update(peer);
@@ -100,8 +119,27 @@ final class Shortlists {
 
     private void update(int peer) {
         if (proximity != null) {
-            withRoom.set(proximity.position(peer), links.overlay().degree(peer) < limit && accepts.test(peer));
+            withRoom.set(proximity.position(peer), isOpen(peer));
         }
+    }
+
+    private boolean isOpen(int peer) {
+        return accepts.test(peer) && (limits == null || links.overlay().degree(peer) < limits[peer]);
+    }
+
+    /** Returns the peers that have opened a link to a peer, ascending. */
+    private int[] openersOf(int peer) {
+        if (openers == null) {
+            Wiring[] wirings = links.wirings();
+            openers = Overlay.compact(wirings.length, 1);
+            for (int opener = 0; opener < wirings.length; opener++) {
+                for (int farEnd : wirings[opener].toArray()) {
+                    openers.add(farEnd, opener, 0);
+                }
+            }
+        }
+        int first = openers.first(peer);
+        return Arrays.copyOfRange(openers.targets(), first, first + openers.degree(peer));
     }
 
     /**
@@ -109,32 +147,50 @@ final class Shortlists {
      *
      * @param whole the problem with all members; its link costs are not read
      * @param nearest the number of nearest peers to list
-     * @param hasRoom whether a peer's own limit lets it be among the nearest
+     * @param hasRoom whether a peer's own limit lets it be a candidate
      */
     WiringProblem of(WiringProblem whole, int nearest, IntPredicate hasRoom, long nowMicros) {
         return whole.among(new Shortlist(whole, nearest, hasRoom, nowMicros));
     }
 
+    /** Returns the candidates of a decision, ascending. */
     private int[] draw(WiringProblem whole, int nearest, IntPredicate hasRoom, long nowMicros) {
         int self = whole.self();
+        int[] known = SortedIds.union(whole.current().toArray(), nearest(whole, nearest, hasRoom, nowMicros));
         Reads reads = PolicyHooks.forPeer(policy, self).reads(whole.degree());
-        int drawn = Math.max(2 * whole.degree(), reads.has(Input.SAMPLE) ? reads.count(Input.SAMPLE) : 0);
-        int[] list = new int[2 + nearest + drawn];
-        int count = 0;
-        list[count++] = self;
-        list[count++] = successor(self, nowMicros);
-        if (nearest > 0 && proximity != null) {
-            NearestPeers found = new NearestPeers(whole, nearest, hasRoom, nowMicros);
-            proximity.search(self, withRoom, found);
-            System.arraycopy(found.peers, 0, list, count, found.count);
-            count += found.count;
-        }
+        int[] sample = new int[Math.max(2 * whole.degree(), reads.has(Input.SAMPLE) ? reads.count(Input.SAMPLE) : 0)];
         SplitMix64 random = new SplitMix64(~whole.seed());
-        while (count < list.length) {
-            list[count] = random.nextInt(linkCosts.length);
-            count += accepts.test(list[count]) ? 1 : 0;
+        int count = 0;
+        for (int draws = MAX_DRAWS * sample.length; count < sample.length && draws > 0; draws--) {
+            int peer = random.nextInt(linkCosts.length);
+            boolean isNew = peer != self && !taken[peer] && Arrays.binarySearch(known, peer) < 0;
+            if (isNew && isOpen(peer) && hasRoom.test(peer) && costs.isPossible(self, peer, nowMicros)) {
+                taken[peer] = true;
+                sample[count++] = peer;
+            }
         }
-        return SortedIds.union(whole.current().toArray(), list);
+        for (int peer : sample) {
+            taken[peer] = false;
+        }
+        return count == sample.length ? SortedIds.union(known, sample) : whole.linkable();
+    }
+
+    private int[] nearest(WiringProblem whole, int wanted, IntPredicate hasRoom, long nowMicros) {
+        if (wanted == 0 || proximity == null) {
+            return new int[0];
+        }
+        boolean bothWays = links.opensBothWays(whole.self());
+        // A policy may take a peer for full by its own limit, although that peer's is higher.
+        int ownLimit = limits == null ? Integer.MAX_VALUE : limits[whole.self()];
+        NearestPeers found = new NearestPeers(
+                whole,
+                Math.min(wanted, linkCosts.length),
+                peer -> costs.cost(whole.self(), peer, nowMicros),
+                hasRoom,
+                peer -> (bothWays && TwoWayLinks.linksHere(whole, peer))
+                        || links.overlay().degree(peer) >= ownLimit);
+        proximity.search(whole.self(), withRoom, found);
+        return found.result();
     }
 
     /** The few peers that one peer knows in its turn. */
@@ -143,6 +199,7 @@ final class Shortlists {
         private final int nearest;
         private final IntPredicate hasRoom;
         private final long nowMicros;
+        private int @Nullable [] candidates;
         private int @Nullable [] listed;
 
         Shortlist(WiringProblem whole, int nearest, IntPredicate hasRoom, long nowMicros) {
@@ -155,14 +212,17 @@ final class Shortlists {
         @Override
         public int[] members() {
             if (listed == null) {
-                listed = draw(whole, nearest, hasRoom, nowMicros);
+                listed = SortedIds.union(SortedIds.union(candidates(), openersOf(whole.self())), whole.self());
             }
             return listed;
         }
 
         @Override
-        public int @Nullable [] candidates() {
-            return null;
+        public int[] candidates() {
+            if (candidates == null) {
+                candidates = draw(whole, nearest, hasRoom, nowMicros);
+            }
+            return candidates;
         }
 
         @Override
@@ -178,7 +238,7 @@ final class Shortlists {
                 }
                 priced = members();
                 for (int peer : priced) {
-                    if (peer != whole.self() && accepts.test(peer)) {
+                    if (peer != whole.self()) {
                         linkCosts[peer] = costs.cost(whole.self(), peer, nowMicros);
                     }
                 }
@@ -193,9 +253,7 @@ final class Shortlists {
 
         @Override
         public boolean reaches(int peer) {
-            return (priced != members() && costs.isComplete())
-                    ? accepts.test(peer) && Arrays.binarySearch(members(), peer) >= 0
-                    : linkCost(peer) != PathAlgebra.NO_LINK;
+            return accepts.test(peer) && costs.isPossible(whole.self(), peer, nowMicros);
         }
     }
 
@@ -208,64 +266,5 @@ final class Shortlists {
                 peer -> accepts.test(peer) && hasRoom.test(peer)
                         ? costs.cost(self, peer, nowMicros)
                         : PathAlgebra.NO_LINK);
-    }
-
-    /** Returns the next peer on the ring of ids that {@code self} can link to, or {@code self} if there is none. */
-    private int successor(int self, long nowMicros) {
-        int next = (self + 1) % linkCosts.length;
-        while (next != self && (!accepts.test(next) || !costs.isPossible(self, next, nowMicros))) {
-            next = (next + 1) % linkCosts.length;
-        }
-        return next;
-    }
-
-    /** The nearest peers found so far, in the deciding peer's order of preference. */
-    private final class NearestPeers implements Proximity.Nearest {
-        private final WiringProblem problem;
-        private final long nowMicros;
-        private final IntPredicate hasRoom;
-        private final int ownLimit;
-        private final int[] peers;
-        private final int[] delays;
-        private int count;
-
-        NearestPeers(WiringProblem problem, int wanted, IntPredicate hasRoom, long nowMicros) {
-            this.hasRoom = hasRoom;
-            this.problem = problem;
-            this.nowMicros = nowMicros;
-            this.ownLimit = limit(PolicyHooks.forPeer(policy, problem.self()), problem.degree());
-            this.peers = new int[wanted];
-            this.delays = new int[wanted];
-        }
-
-        @Override
-        public int worst() {
-            return count < peers.length ? Integer.MAX_VALUE : delays[count - 1];
-        }
-
-        @Override
-        public void offer(int peer) {
-            int delay = costs.cost(problem.self(), peer, nowMicros);
-            if (delay == PathAlgebra.NO_LINK || (count == peers.length && !precedes(peer, delay, count - 1))) {
-                return;
-            }
-            boolean connected = PolicyHooks.forPeer(policy, problem.self()).linkUse() == WiringPolicy.LinkUse.BOTH_WAYS
-                    && TwoWayLinks.linksHere(problem, peer);
-            if (connected || links.overlay().degree(peer) >= ownLimit || !hasRoom.test(peer)) {
-                return;
-            }
-            count = Math.min(count + 1, peers.length);
-            int at = count - 1;
-            for (; at > 0 && precedes(peer, delay, at - 1); at--) {
-                peers[at] = peers[at - 1];
-                delays[at] = delays[at - 1];
-            }
-            peers[at] = peer;
-            delays[at] = delay;
-        }
-
-        private boolean precedes(int peer, int delay, int at) {
-            return delay == delays[at] ? problem.tieOrder(peer) < problem.tieOrder(peers[at]) : delay < delays[at];
-        }
     }
 }

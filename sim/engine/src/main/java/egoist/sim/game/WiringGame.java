@@ -42,10 +42,9 @@ import org.jspecify.annotations.Nullable;
  * reach another, each peer replaces one of its links with a link to the peer with the next id. These links form a ring,
  * as in section 3.2 of the EGOIST paper (CoNEXT 2008).
  *
- * <p>For a {@linkplain GameConfig#large large} overlay, the simulation avoids the steps that take quadratic time. It
- * draws the initial links with {@link FirstLinks}, estimates path costs from a sample of the peers
- * ({@link SampledEpochs}), and does not log changes of links. A policy that does not need to see all peers is offered
- * only a few possible neighbours ({@link Shortlists}).
+ * <p>{@link GamePlan} selects the shortcuts by which decisions avoid quadratic time. For a {@linkplain GameConfig#large
+ * large} overlay, the simulation also estimates path costs from a sample of the peers ({@link SampledEpochs}), and does
+ * not log changes of links.
  */
 public final class WiringGame {
     private static final int GROUP_SOURCES = 32;
@@ -154,9 +153,9 @@ public final class WiringGame {
     }
 
     private GameLinks newLinks(CostTable predicted) {
-        GameLinks.Layout layout = !large || !claims.honest()
+        GameLinks.Layout layout = members.length <= GamePlan.FEW_PEERS || !claims.honest()
                 ? GameLinks.Layout.SMALL
-                : readsCompactOverlays() ? GameLinks.Layout.COMPACT : GameLinks.Layout.SORTED;
+                : large && readsCompactOverlays() ? GameLinks.Layout.COMPACT : GameLinks.Layout.SORTED;
         int reserved = layout == GameLinks.Layout.COMPACT && players.grouped()
                 ? GameLinks.usual(degrees)
                 : Math.min(policy.degree(configured, members.length), given == null ? Integer.MAX_VALUE : configured);
@@ -183,6 +182,12 @@ public final class WiringGame {
 
     private boolean takesConstantTime() {
         return players.policies().stream().allMatch(plan::constantTime);
+    }
+
+    /** Returns whether a decision takes far less time than a search of the peer's paths. */
+    private boolean decidesQuickly() {
+        return players.policies().stream()
+                .allMatch(own -> plan.constantTime(own) || PolicyHints.of(own).readsFewCosts());
     }
 
     /** Returns the epochs of each rule whose peers decide on shared landmark vectors. */
@@ -246,7 +251,10 @@ public final class WiringGame {
         return this;
     }
 
-    /** Sets whether a small game only estimates the costs of the epochs before {@link GameConfig#measureEpochs}. */
+    /**
+     * Sets whether a small game only estimates the costs of the epochs before {@link GameConfig#measureEpochs}. Their
+     * rewirings then have no costs either, unless the decisions search paths anyway.
+     */
     public WiringGame estimatingEarlyEpochs(boolean wanted) {
         estimates = wanted && !large;
         return this;
@@ -320,6 +328,9 @@ public final class WiringGame {
         GameRecords records = new GameRecords(recordSink, PolicyMessaging.isUsedBy(policy));
         GameEvents events = new GameEvents(eventSink, records, members.length, config.epochMicros());
         GameTurns turns = new GameTurns(policy, problems, links, log, events, reporter, deciding, unchanging);
+        if (log != null) {
+            log.includeCosts(!estimates || !decidesQuickly());
+        }
         if (!start(problems, turns, stopped)) {
             return null;
         }
@@ -327,12 +338,16 @@ public final class WiringGame {
         GameHistory history = new GameHistory();
         boolean converged = false;
         boolean settled = false;
+        int firstMeasured = config.epochs() - config.measureEpochs();
         for (int epoch = 0; epoch < config.epochs() && !converged && !settled; epoch++) {
             // The last epoch is chosen before it is played, because it may be measured more exactly than the others.
             settled = canEndEarly()
                     && epoch + 1 >= config.fewestEpochs()
                     && epoch + 1 < config.epochs()
                     && history.hasSettled();
+            if (log != null) {
+                log.includeCosts(!estimates || !decidesQuickly() || settled || epoch >= firstMeasured);
+            }
             Wiring[] before = links.wirings().clone();
             events.counter().beginPeriod();
             long choicesBefore = turns.choices();
@@ -418,6 +433,7 @@ public final class WiringGame {
                             .toArray(),
                     stopped);
         }
+        boolean many = members.length > GamePlan.MANY_PEERS;
         WiringPolicy predecessor = config.predecessor(policy);
         Wiring[] unlimited;
         if (predecessor != null) {
@@ -437,7 +453,7 @@ public final class WiringGame {
             }
             unlimited = FirstWirings.of(before, degrees);
         } else if (!plan.grows()) {
-            unlimited = large ? turns.chosen() : FirstWirings.random(problems, seeds);
+            unlimited = many ? turns.chosen() : FirstWirings.random(problems, seeds);
         } else {
             if (algebra == PathAlgebra.ADDITIVE
                     && weights == null
@@ -451,7 +467,7 @@ public final class WiringGame {
         int[] room = FirstWirings.inLinkLimits(policy, degrees);
         SplitMix64 random = seeds.random("start-limits", 0);
         int[] opened = FirstWirings.withoutOwnChoices(unlimited, degrees, policy, predecessor == null);
-        Wiring[] first = large
+        Wiring[] first = many
                 ? FirstLinks.completed(unlimited, opened, room, seen, links::opensBothWays, random)
                 : FirstWirings.limited(unlimited, room, problems::linkableAtStart, random);
         turns.startFrom(FirstWirings.withFixedLinks(first, policy, problems));

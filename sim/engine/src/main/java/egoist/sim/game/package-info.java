@@ -15,8 +15,8 @@
  *       {@code LinkLimits} and {@code GameInLinks} handle incoming links, and {@code GameTimers} holds the policies'
  *       timers. {@code GameLandmarks} computes the input {@code landmarks}, and {@code GameHistory} detects convergence.
  *   <li>Speed: {@code GamePlan} selects the optimizations, and the estimates of time and memory read it too.
- *       {@code TurnsAhead} computes turns in parallel. {@code FirstLinks}, {@code Shortlists}, {@code FloodedBlocks}
- *       and {@code BoundedEpochs} (with {@code GameSearchContext}) avoid quadratic work in large overlays.
+ *       {@code TurnsAhead} computes turns in parallel. {@code FirstLinks}, {@code Shortlists}, {@code GameFloods}
+ *       and {@code BoundedEpochs} (with {@code GameSearchContext}) avoid quadratic work.
  *       {@code AllPeers} and {@code Shortlists} compute a policy's input only as far as it is read.
  *   <li>Measuring: {@code GameMeasure}, with {@code EstimatedEpochs} and {@code SampledEpochs}, which follows a
  *       {@code MeasuringPlan}. {@code NewcomerStudy} measures the cost of a peer that joins the finished overlay.

@@ -219,7 +219,11 @@ public final class NetworkInstance {
 
             @Override
             public @Nullable Proximity proximity() {
-                return changes() || hosts != null ? null : Proximity.of(placement, peers());
+                if (changes()) {
+                    return null;
+                }
+                Proximity structured = hosts == null ? Proximity.of(placement, peers()) : null;
+                return structured == null ? new Proximity.ByRows(this) : structured;
             }
         };
     }

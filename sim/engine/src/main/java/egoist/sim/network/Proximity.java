@@ -1,11 +1,13 @@
 package egoist.sim.network;
 
 import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.policy.TieOrder;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.IntBinaryOperator;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -164,6 +166,46 @@ public abstract class Proximity {
                     above = eligible.nextSetBit(above + 1);
                 }
             }
+        }
+    }
+
+    /** Indexes delays without a known structure. It sorts the nearest peers of each peer once, on first use. */
+    static final class ByRows extends Proximity {
+        /** Few searches need more of the nearest peers. Those then visit all peers. */
+        private static final int KEPT = 128;
+
+        private final LinkCosts delays;
+        private final AtomicReferenceArray<int[]> sorted;
+
+        ByRows(LinkCosts delays) {
+            super(IntStream.range(0, delays.peers()).toArray());
+            this.delays = delays;
+            this.sorted = new AtomicReferenceArray<>(delays.peers());
+        }
+
+        @Override
+        public void search(int from, BitSet eligible, Nearest nearest) {
+            int[] near = sorted.updateAndGet(from, known -> known == null ? nearestTo(from) : known);
+            for (int peer : near) {
+                if (beyond(delays.cost(from, peer, 0), nearest)) {
+                    return;
+                }
+                if (eligible.get(peer)) {
+                    nearest.offer(peer);
+                }
+            }
+            BitSet others = (BitSet) eligible.clone();
+            Arrays.stream(near).forEach(others::clear);
+            others.stream().forEach(nearest::offer);
+        }
+
+        private int[] nearestTo(int from) {
+            int[] row = new int[order.length];
+            delays.row(from, 0, row);
+            int[] linkable = Arrays.stream(order)
+                    .filter(peer -> peer != from && row[peer] != PathAlgebra.NO_LINK)
+                    .toArray();
+            return TieOrder.first(from, linkable, peer -> row[peer], KEPT);
         }
     }
 

@@ -82,7 +82,7 @@ class LibraryDecisionsTest {
             WiringProblemBuilder builder = builders.get(i);
             for (int peer : game.members()) {
                 WiringProblem built = builder.self(peer).degree(degrees[peer]).build();
-                WiringProblem posed = game.posed(peer, links.wirings()[peer], game.members(), built.seed(), 0);
+                WiringProblem posed = game.problem(peer, game.members(), links.wirings()[peer], built.seed(), 0);
                 assertEquals(twoChoices(policy, posed), twoChoices(policy, built), "peer " + peer + ", builder " + i);
             }
         }

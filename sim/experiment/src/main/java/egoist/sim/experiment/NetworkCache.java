@@ -5,6 +5,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.parameter.RefusalException;
 import egoist.protocol.policy.preference.Preference;
 import egoist.protocol.policy.preference.ZipfPreference;
+import egoist.sim.game.GamePlan;
 import egoist.sim.group.Groups;
 import egoist.sim.group.Membership;
 import egoist.sim.measure.CostTable;
@@ -134,7 +135,8 @@ final class NetworkCache {
     /** Returns each peer's row of preference weights, or null for uniform preferences. */
     static int @Nullable [] @Nullable [] weights(Scenario scenario, int peers) {
         Preference preference = scenario.preference();
-        if (scenario.sampled(peers) && PeerWeights.pairs(preference) instanceof ZipfPreference) {
+        boolean many = peers > GamePlan.MANY_PEERS && (!scenario.simulated() || scenario.partialViews());
+        if (many && PeerWeights.pairs(preference) instanceof ZipfPreference) {
             // The peers' rows differ only in scale and rounding, and n of them would not fit into memory.
             int[][] rows = new int[peers][];
             Arrays.fill(rows, preference.weights(-1, IntStream.range(0, peers).toArray(), peers));

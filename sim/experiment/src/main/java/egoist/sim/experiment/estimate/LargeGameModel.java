@@ -1,7 +1,6 @@
 package egoist.sim.experiment.estimate;
 
 import egoist.config.Selection;
-import egoist.protocol.policy.BlockScoring;
 import egoist.protocol.policy.LandmarkRule;
 import egoist.protocol.policy.PolicyHints;
 import egoist.protocol.policy.WiringPolicy;
@@ -195,9 +194,6 @@ final class LargeGameModel {
         double searches = (double) Math.min(epochs, game.measureEpochs()) * Math.min(peers, game.sources());
         double work = 0;
         for (Part part : parts) {
-            if (part.constant && PolicyDecorator.unwrap(part.policy) instanceof BlockScoring scoring) {
-                searches += (double) epochs * scoring.blocks();
-            }
             work += part.share * turnSeconds(part, epochs);
         }
         for (Part part : before) {

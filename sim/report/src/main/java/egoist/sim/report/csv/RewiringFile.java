@@ -61,9 +61,13 @@ final class RewiringFile {
                 links(rewiring.after(), rewiring.linkCostsAfter()),
                 NumberText.text(rewiring.costBefore() / 1000),
                 NumberText.text(rewiring.costAfter() / 1000),
-                Integer.toString(rewiring.unreachableBefore()),
-                Integer.toString(rewiring.unreachableAfter()),
+                count(rewiring.unreachableBefore()),
+                count(rewiring.unreachableAfter()),
                 rewiring.backCosts().length == 0 ? "" : links(rewiring.after(), rewiring.backCosts()));
+    }
+
+    private static String count(int targets) {
+        return targets == Rewiring.UNMEASURED ? "" : Integer.toString(targets);
     }
 
     private static String links(Wiring wiring, int[] costs) {

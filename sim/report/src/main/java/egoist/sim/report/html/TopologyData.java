@@ -185,8 +185,8 @@ record TopologyData(
         entry.add(row.cause().substring(0, 1));
         entry.add(ReportData.number(row.costBefore()));
         entry.add(ReportData.number(row.costAfter()));
-        entry.add(row.unreachableBefore());
-        entry.add(row.unreachableAfter());
+        entry.add(row.isMeasured() ? row.unreachableBefore() : null);
+        entry.add(row.isMeasured() ? row.unreachableAfter() : null);
         entry.add(text(row.after().stream()
                 .map(link -> completed(link, row.peer(), link.neighbour(), finals))
                 .toList()));

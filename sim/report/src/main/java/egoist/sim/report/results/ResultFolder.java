@@ -1,5 +1,6 @@
 package egoist.sim.report.results;
 
+import egoist.sim.game.Rewiring;
 import egoist.sim.report.Interval;
 import egoist.sim.report.SeedValues;
 import egoist.sim.report.Summary;
@@ -286,9 +287,13 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
                         row.links("links_after"),
                         row.number("cost_before"),
                         row.number("cost_after"),
-                        row.integer("unreachable_before"),
-                        row.integer("unreachable_after"),
+                        unreachable(row, "unreachable_before"),
+                        unreachable(row, "unreachable_after"),
                         row.linksIfAny("links_back")));
+    }
+
+    private static int unreachable(CsvTable.Row row, String column) {
+        return row.text(column).isEmpty() ? Rewiring.UNMEASURED : row.integer(column);
     }
 
     /**

@@ -1,5 +1,6 @@
 package egoist.sim.report.results;
 
+import egoist.sim.game.Rewiring;
 import egoist.sim.report.Interval;
 import egoist.sim.report.Treatment;
 import egoist.sim.result.ResultColumn;
@@ -100,6 +101,11 @@ public final class ResultRows {
             int unreachableBefore,
             int unreachableAfter,
             List<Link> back) {
+        /** Returns whether the simulation has computed the peer's paths for this change. */
+        public boolean isMeasured() {
+            return unreachableBefore != Rewiring.UNMEASURED;
+        }
+
         /** Returns a copy of this row with the given costs for the reverse directions of its two-way links. */
         public RewiringRow withBack(List<Link> others) {
             return copy(epoch, timeSeconds, List.copyOf(others));

@@ -94,6 +94,10 @@ public final class PeerStory {
             }
         }
         story.add(closing(links, fromSeconds, toSeconds, story.size()));
+        if (log.stream().anyMatch(row -> row.peer() == peer && !row.isMeasured())) {
+            story.add("For the peer's costs in all epochs, run the scenario with --set game.exact-up-to="
+                    + treatment.peers() + ".");
+        }
         return story;
     }
 
@@ -122,9 +126,13 @@ public final class PeerStory {
         if (row.before().isEmpty()) {
             text.append(" had no links");
         } else {
-            text.append(" held ").append(list(row.before())).append(" and had ").append(costText(row, true));
+            text.append(" held ").append(list(row.before()));
+            text.append(row.isMeasured() ? " and had " + costText(row, true) : "");
         }
         text.append(". ").append(cause(row)).append(' ').append(change(row));
+        if (!row.isMeasured()) {
+            return text.toString();
+        }
         if (row.epoch() > 0 || !row.after().isEmpty()) {
             text.append(row.cause().equals("observed") ? " It then had " : " That gave it ")
                     .append(costText(row, false))
