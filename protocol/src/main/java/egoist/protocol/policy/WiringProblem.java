@@ -4,6 +4,7 @@ import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Letter;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.SortedLinks;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Reads.Input;
 import java.util.Arrays;
@@ -497,6 +498,9 @@ public final class WiringProblem {
      */
     public int[] linkable() {
         int[] from = offered();
+        if (others.reachesAll()) {
+            return Arrays.binarySearch(from, self) < 0 ? from.clone() : SortedLinks.without(from, self);
+        }
         // Usually all others are linkable, and then the array needs no second copy.
         int[] found = new int[Arrays.binarySearch(from, self) >= 0 ? from.length - 1 : from.length];
         int count = 0;

@@ -23,6 +23,7 @@ public final class CostTable {
 
     private final LinkCosts network;
     private final PathAlgebra algebra;
+    private final boolean complete;
     private final AtomicReferenceArray<int[]> rows;
     private @Nullable Remoteness remoteness;
     private @Nullable Proximity proximity;
@@ -30,6 +31,7 @@ public final class CostTable {
     public CostTable(LinkCosts network, PathAlgebra algebra) {
         this.network = network;
         this.algebra = algebra;
+        this.complete = network.isComplete();
         this.rows = new AtomicReferenceArray<>(
                 network.changes() || network.peers() > REMEMBERED_PEERS ? 0 : network.peers());
     }
@@ -49,7 +51,7 @@ public final class CostTable {
 
     /** Returns true if every peer is known to have a direct path to every other at all times. */
     public boolean isComplete() {
-        return network.isComplete();
+        return complete;
     }
 
     /** Returns whether each {@link #row} is computed only once. */
@@ -90,7 +92,7 @@ public final class CostTable {
 
     /** Returns whether the network has a direct path from one peer to another. */
     public boolean isPossible(int from, int to, long atMicros) {
-        return network.isComplete() ? from != to : cost(from, to, atMicros) != PathAlgebra.NO_LINK;
+        return complete ? from != to : cost(from, to, atMicros) != PathAlgebra.NO_LINK;
     }
 
     /** See {@link LinkCosts#prefetch}. */

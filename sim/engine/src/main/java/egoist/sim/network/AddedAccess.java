@@ -44,6 +44,11 @@ public record AddedAccess(Placement core, int[] access) implements Placement, No
     }
 
     @Override
+    public boolean isComplete() {
+        return core.isComplete();
+    }
+
+    @Override
     public boolean changes() {
         return core.changes();
     }

@@ -31,6 +31,11 @@ record FirstPeers(Placement all, int peers) implements Placement, Proximity.Inde
     }
 
     @Override
+    public boolean isComplete() {
+        return all.isComplete();
+    }
+
+    @Override
     public boolean changes() {
         return all.changes();
     }

@@ -214,7 +214,7 @@ public final class NetworkInstance {
 
             @Override
             public boolean isComplete() {
-                return placement instanceof CompletePlacement;
+                return placement.isComplete();
             }
 
             @Override

@@ -37,6 +37,11 @@ public interface Placement {
         return false;
     }
 
+    /** Returns true if every pair of peers is known to have a delay at all times, so that callers need not check each pair. */
+    default boolean isComplete() {
+        return false;
+    }
+
     /** Fills {@code delays[to]} with {@link #oneWayMicros} for every peer {@code to}. */
     default void row(int from, long atMicros, int[] delays) {
         for (int to = 0; to < peers(); to++) {

@@ -11,7 +11,7 @@
  * <ul>
  *   <li>Interfaces of the models: {@code LatencyModel}, which creates a {@code Placement} of the peers,
  *       {@code JitterModel}, {@code LoadModel} and {@code BandwidthModel}.
- *   <li>Optional abilities of a placement: {@code AccessLinks}, {@code CompletePlacement}, {@code Prefetching} and
+ *   <li>Optional abilities of a placement: {@code AccessLinks}, {@code Prefetching} and
  *       {@code Proximity}, which finds a peer's nearest peers.
  *   <li>Link costs: {@code LinkCosts}, {@code TrueCosts} and {@code VivaldiCosts}.
  *   <li>Geography: {@code Place}, {@code City}, {@code Cities} and {@code Regions}.

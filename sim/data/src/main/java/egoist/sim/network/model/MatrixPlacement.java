@@ -7,6 +7,7 @@ import egoist.sim.network.Nodes;
 import egoist.sim.network.Place;
 import egoist.sim.network.Placement;
 import egoist.sim.network.Proximity;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ final class MatrixPlacement implements Placement, Proximity.Indexed, Nodes.Sourc
     private final int @Nullable [] accessMicros;
     private final Nodes nodes;
     private final List<String> notes;
+    private final boolean complete;
 
     /**
      * Creates a placement.
@@ -51,11 +53,33 @@ final class MatrixPlacement implements Placement, Proximity.Indexed, Nodes.Sourc
         this.accessMicros = accessMicros;
         this.nodes = nodes;
         this.notes = notes;
+        int[] used = Arrays.stream(rows).distinct().toArray();
+        this.complete = series.matrices().stream().allMatch(matrix -> hasAllPairs(matrix, used, accessMicros != null));
+    }
+
+    /** @param shared whether two peers may be on the same row */
+    private static boolean hasAllPairs(Matrix matrix, int[] used, boolean shared) {
+        for (int from : used) {
+            int[] measured = matrix.row(from);
+            for (int to : used) {
+                if (from == to
+                        ? shared && matrix.diagonal(from) == PathAlgebra.NO_LINK
+                        : measured[to] == PathAlgebra.NO_LINK) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     @Override
     public int peers() {
         return rows.length;
+    }
+
+    @Override
+    public boolean isComplete() {
+        return complete;
     }
 
     @Override

@@ -85,6 +85,11 @@ final class RouterLatency implements LatencyModel {
         }
 
         @Override
+        public boolean isComplete() {
+            return placement.isComplete();
+        }
+
+        @Override
         public @Nullable Proximity proximity(int peers) {
             return placement.proximity(peers);
         }

@@ -63,6 +63,11 @@ public final class CoordinatePlacement implements Placement, Proximity.Indexed, 
     }
 
     @Override
+    public boolean isComplete() {
+        return true;
+    }
+
+    @Override
     public Proximity proximity(int peers) {
         return new Proximity.ByAxis(peers, axes[0]);
     }

@@ -8,7 +8,6 @@ import egoist.sim.input.GreatCircle;
 import egoist.sim.network.AccessLinks;
 import egoist.sim.network.Cities;
 import egoist.sim.network.City;
-import egoist.sim.network.CompletePlacement;
 import egoist.sim.network.LatencyModel;
 import egoist.sim.network.Nodes;
 import egoist.sim.network.PairHash;
@@ -144,7 +143,7 @@ public final class GeographicLatency implements LatencyModel {
 
     /** The assignment of peers to cities in one generated network. */
     private record CityPlacement(GeographicLatency model, int[] city, int[] access, long seed, int[] routes)
-            implements CompletePlacement, Placement, Prefetching, Proximity.Indexed, Nodes.Source, AccessLinks {
+            implements Placement, Prefetching, Proximity.Indexed, Nodes.Source, AccessLinks {
         @Override
         public Placement withAccess(int[] micros) {
             return new CityPlacement(model, city, AccessLinks.replaced(access, micros), seed, routes);
@@ -153,6 +152,11 @@ public final class GeographicLatency implements LatencyModel {
         @Override
         public Nodes nodes() {
             return new Nodes(model.cities.stream().map(City::place).toList(), false, true);
+        }
+
+        @Override
+        public boolean isComplete() {
+            return true;
         }
 
         @Override
