@@ -50,7 +50,9 @@ final class Shortlists {
     /** For each peer, the number of links at which it has no room; null if no peer has a limit. */
     private final int @Nullable [] limits;
 
-    /** The positions in {@link #proximity} of the peers that have room. */
+    private final int highestLimit;
+
+    /** The positions in {@link #proximity} of the peers that may have room. */
     private final BitSet withRoom = new BitSet();
 
     private final int[] linkCosts;
@@ -81,6 +83,7 @@ final class Shortlists {
         int[] all = IntStream.range(0, degrees.length)
                 .map(peer -> limit(PolicyHooks.forPeer(policy, peer), degrees[peer]))
                 .toArray();
+        this.highestLimit = Arrays.stream(all).max().orElse(0);
         this.limits = Arrays.stream(all).allMatch(limit -> limit == Integer.MAX_VALUE) ? null : all;
         this.taken = new boolean[degrees.length];
         this.linkCosts = new int[degrees.length];
@@ -119,12 +122,16 @@ final class Shortlists {
 
     private void update(int peer) {
         if (proximity != null) {
-            withRoom.set(proximity.position(peer), isOpen(peer));
+            withRoom.set(proximity.position(peer), accepts.test(peer) && isBelow(peer, highestLimit));
         }
     }
 
-    private boolean isOpen(int peer) {
-        return accepts.test(peer) && (limits == null || links.overlay().degree(peer) < limits[peer]);
+    private int limitOf(int peer) {
+        return limits == null ? Integer.MAX_VALUE : limits[peer];
+    }
+
+    private boolean isBelow(int peer, int limit) {
+        return limit == Integer.MAX_VALUE || links.overlay().degree(peer) < limit;
     }
 
     /** Returns the peers that have opened a link to a peer, ascending. */
@@ -164,7 +171,8 @@ final class Shortlists {
         for (int draws = MAX_DRAWS * sample.length; count < sample.length && draws > 0; draws--) {
             int peer = random.nextInt(linkCosts.length);
             boolean isNew = peer != self && !taken[peer] && Arrays.binarySearch(known, peer) < 0;
-            if (isNew && isOpen(peer) && hasRoom.test(peer) && costs.isPossible(self, peer, nowMicros)) {
+            boolean isOpen = accepts.test(peer) && isBelow(peer, Math.max(limitOf(self), limitOf(peer)));
+            if (isNew && isOpen && hasRoom.test(peer) && costs.isPossible(self, peer, nowMicros)) {
                 taken[peer] = true;
                 sample[count++] = peer;
             }
@@ -180,15 +188,14 @@ final class Shortlists {
             return new int[0];
         }
         boolean bothWays = links.opensBothWays(whole.self());
-        // A policy may take a peer for full by its own limit, although that peer's is higher.
-        int ownLimit = limits == null ? Integer.MAX_VALUE : limits[whole.self()];
+        // Where limits differ, a policy may judge a peer by either's limit.
         NearestPeers found = new NearestPeers(
                 whole,
                 Math.min(wanted, linkCosts.length),
                 peer -> costs.cost(whole.self(), peer, nowMicros),
                 hasRoom,
                 peer -> (bothWays && TwoWayLinks.linksHere(whole, peer))
-                        || links.overlay().degree(peer) >= ownLimit);
+                        || !isBelow(peer, Math.min(limitOf(whole.self()), limitOf(peer))));
         proximity.search(whole.self(), withRoom, found);
         return found.result();
     }
