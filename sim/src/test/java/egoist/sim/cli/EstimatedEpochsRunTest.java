@@ -1,9 +1,11 @@
 package egoist.sim.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.NamedCsvRecord;
+import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +42,29 @@ class EstimatedEpochsRunTest {
         }
     }
 
+    private List<List<Object>> changesOfLinks(String out) {
+        return ResultFolder.open(folder.resolve(out)).rewirings().stream()
+                .map(row ->
+                        List.<Object>of(row.epoch(), row.peer(), row.cause(), row.before(), row.after(), row.back()))
+                .toList();
+    }
+
+    @Test
+    void aTraceSaysHowToGetTheCostsThatEstimatedEpochsLack() throws IOException {
+        String cardano = "policies={policy: cardano, blocks: 5}";
+        run("fast", cardano);
+        run("exact", cardano, EXACT);
+        String fast = Run.egoist("trace", folder.resolve("fast").toString(), "--peer", "3")
+                .expect(0)
+                .out();
+        String exact = Run.egoist("trace", folder.resolve("exact").toString(), "--peer", "3")
+                .expect(0)
+                .out();
+        assertEquals(1, fast.split("gave\\s+it", -1).length - 1, fast);
+        assertEquals(5, exact.split("gave\\s+it", -1).length - 1, exact);
+        assertTrue(fast.contains("game.exact-up-to=1001") && !exact.contains("game.exact-up-to"), fast);
+    }
+
     /** Returns ~ for each estimated row, and = for each exact one. */
     private String marks(String out) throws IOException {
         return String.join("", column(out, "estimated")).replace("true", "~").replace("false", "=");
@@ -59,9 +84,10 @@ class EstimatedEpochsRunTest {
         assertEquals(run("exact", setting, EXACT).out(), run("fast", setting).out());
         assertEquals(marks, marks("fast"));
         assertEquals(marks.replace('~', '='), marks("exact"));
-        for (String file : List.of("summary.csv", "wirings.csv", "rewirings.csv", "paths.csv", "measures.csv")) {
+        for (String file : List.of("summary.csv", "wirings.csv", "paths.csv", "measures.csv")) {
             assertEquals(-1, Files.mismatch(folder.resolve("exact/" + file), folder.resolve("fast/" + file)), file);
         }
+        assertEquals(changesOfLinks("exact"), changesOfLinks("fast"));
         List<String> exact = column("exact", "cost_mean");
         List<String> fast = column("fast", "cost_mean");
         for (int row = 0; row < marks.length(); row++) {

@@ -99,8 +99,7 @@ class LargeGamesRunTest {
             assertTrue(Files.readString(results.resolve("measures.csv")).contains("coordinate-error,p50"));
             costs[large] = new ResultFolder(results).runs().get(0).value(ResultColumn.COST);
         }
-        assertEquals(
-                costs[0], costs[1], 1e-3, "with all peers as sources, one shared row of weights gives the same cost");
+        assertEquals(costs[0], costs[1], 1e-3, "a sample of all peers gives the exact cost");
     }
 
     /** Preparing such a run must take no time or memory that depends on its size. */

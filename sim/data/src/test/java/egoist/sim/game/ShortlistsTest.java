@@ -15,6 +15,7 @@ import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.DeclaredPolicy;
+import egoist.protocol.policy.runtime.LimitedLinks;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.measure.CostTable;
 import egoist.sim.random.SeedStreams;
@@ -35,14 +36,19 @@ class ShortlistsTest {
 
     private final CostTable network = new CostTable(delays("geographic", Map.of(), PEERS, 1), PathAlgebra.ADDITIVE);
 
-    /** A user's policy that shows each problem to an observer, and links to random candidates. */
+    /** A user's policy that shows each problem to an observer, and links to its nearest and to random candidates. */
     private record Spy(Reads declared, Consumer<WiringProblem> observer) implements WiringPolicy {
         @Override
         public Wiring choose(WiringProblem problem) {
             observer.accept(problem);
             int[] all = problem.linkable();
-            IntStream drawn = new SplitMix64(problem.seed()).ints(0, all.length).distinct();
-            return Wiring.of(drawn.limit(problem.degree()).map(at -> all[at]).toArray());
+            IntStream nearest = declared.has(Input.NEAREST) ? IntStream.of(KClosest.best(problem, all, declared.count(Input.NEAREST))) : IntStream.empty();
+            IntStream drawn =
+                    new SplitMix64(problem.seed()).ints(100, 0, all.length).map(at -> all[at]);
+            return Wiring.of(IntStream.concat(nearest, drawn)
+                    .distinct()
+                    .limit(problem.degree())
+                    .toArray());
         }
 
         @Override
@@ -120,6 +126,22 @@ class ShortlistsTest {
                     .toArray();
             assertArrayEquals(nearest, KClosest.best(problem, problem.linkable(), 3));
         });
+    }
+
+    /** A further near peer would be drawn far more often than any other, and so shorten the random links. */
+    @Test
+    void aFullNeighbourCountsAsOneOfTheNearest() {
+        Spy spy = new Spy(Reads.of(Input.IN_LINKS).with(Input.NEAREST, 1), problem -> {
+            int[] strangers = Arrays.stream(problem.linkable())
+                    .filter(peer -> !problem.observed().linksHere(peer))
+                    .toArray();
+            int nearest = KClosest.best(problem, strangers, 1)[0];
+            long others = Arrays.stream(strangers)
+                    .filter(peer -> peer != nearest && !problem.current().contains(peer))
+                    .count();
+            assertTrue(others <= 2L * problem.degree(), "peer " + problem.self() + " has " + others);
+        });
+        played(game(new LimitedLinks(DeclaredPolicy.of(spy), 9, 0), 3, 1));
     }
 
     @Test

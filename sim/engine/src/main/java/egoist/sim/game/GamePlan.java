@@ -27,7 +27,7 @@ public record GamePlan(boolean grows, boolean sharesVectors, boolean shortlists)
      * The size up to which shortcuts would save little time. Each decision then lists all peers. With groups it also
      * computes its own landmark vectors, which lets the peers of all groups take their turns in one order.
      */
-    static final int FEW_PEERS = 200;
+    public static final int FEW_PEERS = 200;
 
     /** The size above which even the start of a game has no time or memory for anything that covers all pairs of peers. */
     public static final int MANY_PEERS = 5_000;

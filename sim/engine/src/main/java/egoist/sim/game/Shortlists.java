@@ -130,6 +130,11 @@ final class Shortlists {
         return limits == null ? Integer.MAX_VALUE : limits[peer];
     }
 
+    /** Returns whether a deciding peer takes another for full. If it is wrong, its request is refused. */
+    private boolean looksFull(int self, int peer) {
+        return !isBelow(peer, limitOf(MixedPolicy.knowsOthersLimits(policy) ? peer : self));
+    }
+
     private boolean isBelow(int peer, int limit) {
         return limit == Integer.MAX_VALUE || links.overlay().degree(peer) < limit;
     }
@@ -171,7 +176,7 @@ final class Shortlists {
         for (int draws = MAX_DRAWS * sample.length; count < sample.length && draws > 0; draws--) {
             int peer = random.nextInt(linkCosts.length);
             boolean isNew = peer != self && !taken[peer] && Arrays.binarySearch(known, peer) < 0;
-            boolean isOpen = accepts.test(peer) && isBelow(peer, Math.max(limitOf(self), limitOf(peer)));
+            boolean isOpen = accepts.test(peer) && !looksFull(self, peer);
             if (isNew && isOpen && hasRoom.test(peer) && costs.isPossible(self, peer, nowMicros)) {
                 taken[peer] = true;
                 sample[count++] = peer;
@@ -187,16 +192,23 @@ final class Shortlists {
         if (wanted == 0 || proximity == null) {
             return new int[0];
         }
-        boolean bothWays = links.opensBothWays(whole.self());
-        // Where limits differ, a policy may judge a peer by either's limit.
+        int self = whole.self();
+        boolean bothWays = links.opensBothWays(self);
         NearestPeers found = new NearestPeers(
                 whole,
                 Math.min(wanted, linkCosts.length),
-                peer -> costs.cost(whole.self(), peer, nowMicros),
+                peer -> costs.cost(self, peer, nowMicros),
                 hasRoom,
-                peer -> (bothWays && TwoWayLinks.linksHere(whole, peer))
-                        || !isBelow(peer, Math.min(limitOf(whole.self()), limitOf(peer))));
-        proximity.search(whole.self(), withRoom, found);
+                peer -> !whole.current().contains(peer)
+                        && (looksFull(self, peer) || (bothWays && TwoWayLinks.linksHere(whole, peer))));
+        // A full neighbour may stay. If it did not count, the next nearest peer would be listed, and drawn as a random
+        // one.
+        for (int neighbour : whole.current().toArray()) {
+            if (accepts.test(neighbour) && !withRoom.get(proximity.position(neighbour))) {
+                found.offer(neighbour);
+            }
+        }
+        proximity.search(self, withRoom, found);
         return found.result();
     }
 

@@ -205,6 +205,11 @@ public final class MixedPolicy implements PolicyHooks, PolicyHints, Decision.Mak
         return PolicyHints.of(own).remembers() ? own.remember(limited(adapted(problem)), chosen) : Memory.NONE;
     }
 
+    /** Returns whether a peer with a policy takes another for full by that one's limit, and not by its own. */
+    public static boolean knowsOthersLimits(WiringPolicy policy) {
+        return policy instanceof MixedPolicy mixed && mixed.limits != null;
+    }
+
     private WiringPolicy deciding(int peer) {
         return limits != null ? PolicyDecorator.unlimited(forPeer(peer)) : forPeer(peer);
     }

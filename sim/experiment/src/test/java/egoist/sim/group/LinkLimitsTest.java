@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** With groups, no peer has more links than its limit, or the scenario is refused. */
 class LinkLimitsTest {
     private static final String GAME = "peers: 40\nk: 4\nseeds: 1\ngame: {epochs: 5}\n";
-    private static final String LARGE = "peers: 40\nk: 4\nseeds: 1\ngame: {epochs: 5, exact-up-to: 2}\n";
+    private static final String LARGE = "peers: 210\nk: 4\nseeds: 1\ngame: {epochs: 5, exact-up-to: 2}\n";
     private static final String PROTOCOL =
             "peers: 20\nk: 4\nseeds: 1\nmode: protocol\nduration: 130s\nwarmup: 70s\nsample: 60s\n";
     private static final String HOME = "groups.home={share: 80%, accepts-links: false}";

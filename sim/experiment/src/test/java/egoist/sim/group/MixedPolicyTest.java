@@ -25,7 +25,7 @@ class MixedPolicyTest {
     private static final String HOME = "groups={home: {share: 25%, accepts-links: false}}";
 
     private static final String LARGE =
-            "peers: 16\nk: 4\nseeds: 1\npolicies: [k-random]\ngame: {epochs: 4, exact-up-to: 2}\n";
+            "peers: 204\nk: 4\nseeds: 1\npolicies: [k-random]\ngame: {epochs: 4, exact-up-to: 2, sources: 204}\n";
 
     private static void assertNoLinkLeadsHome(Run run, String context) {
         for (Wiring wiring : run.result().wirings()) {

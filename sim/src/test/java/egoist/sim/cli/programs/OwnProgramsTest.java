@@ -113,7 +113,7 @@ class OwnProgramsTest {
         own.allowed().write("Copy.java", copy);
         own.write(
                 "small.yaml",
-                "peers: 200\nk: 4\nseeds: 1\ngame: {exact-up-to: 2, sources: 4}\npolicies: [k-random, Copy.java]\n");
+                "peers: 201\nk: 4\nseeds: 1\ngame: {exact-up-to: 2, sources: 4}\npolicies: [k-random, Copy.java]\n");
         List<String> estimates = List.of("k-random", "Copy.java").stream()
                 .map(policy -> run("--dry-run", "--set", "peers=100000", "--only", "policy=" + policy)
                         .expect(0)
