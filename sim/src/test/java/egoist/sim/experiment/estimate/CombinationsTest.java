@@ -18,6 +18,7 @@ import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Simulation;
 import egoist.sim.experiment.SimulationResult;
+import egoist.sim.game.GamePlan;
 import egoist.sim.group.Attacker;
 import egoist.sim.group.Group;
 import egoist.sim.group.Membership;
@@ -141,7 +142,7 @@ class CombinationsTest {
                 .map(each -> each.name() + ":" + each.at())
                 .toList();
         assertEquals(measures.size(), Set.copyOf(measures).size(), text);
-        if (scenario.largeGame(simulation.peers())) {
+        if (simulation.peers() > GamePlan.FEW_PEERS) {
             boolean linear = mostMembers.get() < simulation.peers();
             // The sampled start is quadratic, and its policy is not observed.
             boolean sampled = text.contains("start: sampled") && !isLinear(grid, simulation);
@@ -193,7 +194,7 @@ class CombinationsTest {
             })
     void boundedBestResponseStaysLinearWithAGroup(String group) {
         String text =
-                "peers: 100\nk: 8\nseeds: 1\ngame: {epochs: 3, exact-up-to: 2, sources: 8}\npolicies: [bounded-best-response]\ngroups: {g: "
+                "peers: 210\nk: 8\nseeds: 1\ngame: {epochs: 3, exact-up-to: 2, sources: 8}\npolicies: [bounded-best-response]\ngroups: {g: "
                         + group + "}";
         Grid grid = Grid.of(Objects.requireNonNull(observingReader()
                 .readSweep(folder.resolve("s.yaml"), text, List.of(), folder)

@@ -1,6 +1,7 @@
 package egoist.sim.experiment.estimate;
 
 import egoist.protocol.random.SplitMix64;
+import egoist.sim.game.GamePlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,6 @@ final class DrawnScenario {
         simulated = random.nextInt(8) == 0;
         List<String> nodes = nodes(folder);
         boolean measured = random.nextInt(2) == 0;
-        int peers = simulated ? 14 : NODES;
         String network = measured
                 ? "{model: matrix, file: delays.csv, unit: ms, kind: rtt, choose: "
                         + oneOf("random", "first", "virtual") + "}"
@@ -45,9 +45,14 @@ final class DrawnScenario {
         if (measured && !simulated && !network.contains("virtual")) {
             IntStream.range(0, 3).forEach(i -> listed.add(nodes.get(13 * i + random.nextInt(13))));
         }
-        setting = "seed: " + seed + "\nseeds: 1\npeers: " + peers + "\nk: " + (3 + random.nextInt(4))
+        int degree = 3 + random.nextInt(4);
+        String mode = simulated ? "mode: protocol\nduration: 190s\nwarmup: 130s\nsample: 60s\n" : game();
+        // Only an overlay of this size has shortlists.
+        boolean many = mode.contains("exact-up-to") && (!measured || network.contains("virtual"));
+        int peers = simulated ? 14 : many ? GamePlan.FEW_PEERS + 1 : NODES;
+        setting = "seed: " + seed + "\nseeds: 1\npeers: " + peers + "\nk: " + degree
                 + "\nnetwork: {latency: " + network + "}\n"
-                + (simulated ? "mode: protocol\nduration: 190s\nwarmup: 130s\nsample: 60s\n" : game())
+                + mode
                 + sometimes(5, "metric: " + oneOf("load", "bandwidth") + "\n")
                 + sometimes(
                         4, "preferences: " + (listed.isEmpty() ? "zipf" : "{model: stake, file: stakes.csv}") + "\n");

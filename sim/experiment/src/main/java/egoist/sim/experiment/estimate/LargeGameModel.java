@@ -5,7 +5,10 @@ import egoist.protocol.policy.LandmarkRule;
 import egoist.protocol.policy.PolicyHints;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.builtin.BuiltInPolicies;
+import egoist.protocol.policy.runtime.DeclaredPolicy;
 import egoist.protocol.policy.runtime.PolicyDecorator;
+import egoist.protocol.policy.runtime.PolicyInputs;
+import egoist.sim.experiment.EarlyEpochs;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Simulation;
 import egoist.sim.game.GameConfig;
@@ -29,11 +32,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Predicts the CPU time and the heap memory that a large simulation will need in mode {@code game}
  * ({@link egoist.sim.game.WiringGame}), in which peers choose their links in turn and send no messages. A simulation is
- * large if it has more peers than the setting {@code game.exact-up-to}. {@link TimeEstimate} and {@link MemoryEstimate}
- * use this prediction.
+ * large if it has more peers than the setting {@code game.exact-up-to}. The time is also predicted for a smaller one in
+ * which no decision reads all peers. {@link TimeEstimate} and {@link MemoryEstimate} use this prediction.
  *
- * <p>The constants were fitted to simulations of 10,000, 100,000 and a million peers, with four links per peer and the
- * geographic model of delays.
+ * <p>The constants were fitted to simulations of 10,000, 100,000 and a million peers with four links per peer, and to
+ * the table of policies that {@code benchmarks/commands.py} prints.
  */
 final class LargeGameModel {
     /** The size at which the times below were measured. */
@@ -48,10 +51,30 @@ final class LargeGameModel {
     /** Generating a peer and its first links, and writing them to the result files. */
     private static final double PEER_SECONDS = 150e-6;
 
-    /** A shortest-path search, per link. */
-    private static final double SEARCH_SECONDS = 30e-9;
+    /** A shortest-path search, per link. Each peer takes as long as {@link #SEARCH_PEER_LINKS} links. */
+    private static final double SEARCH_SECONDS = 10e-9;
 
-    private static final double SHORTLIST_SECONDS = 5e-6;
+    private static final int SEARCH_PEER_LINKS = 8;
+
+    /** The time of a search that is one of many in a batch, as a share of a single one's. */
+    private static final double BATCH_SHARE = 0.15;
+
+    /** The number of searches that estimate the costs of an epoch. */
+    private static final int ESTIMATE_SEARCHES = 100;
+
+    /** A decision on a shortlist, per link. */
+    private static final double SHORTLIST_SECONDS = 1.25e-6;
+
+    /** Scoring the arrival of one block over one link. */
+    private static final double DELIVERY_SECONDS = 25e-9;
+
+    /** Logging a change of a peer's links and reading it for the report, per link. */
+    private static final double LOG_SECONDS = 2e-6;
+
+    /** A script's call, and the further time for each delivery that it scores. */
+    private static final double SCRIPT_SECONDS = 250e-6;
+
+    private static final double SCRIPT_DELIVERY_SECONDS = 0.5e-6;
 
     /** A decision that computes a few hundred single costs, as T-Man's does. */
     private static final double FEW_COSTS_SECONDS = 30e-6;
@@ -100,6 +123,9 @@ final class LargeGameModel {
 
     private final boolean honest;
     private final boolean byDelay;
+    private final boolean estimatesEarlyEpochs;
+    private final boolean logs;
+    private final boolean hasScript;
     final List<Part> parts;
     /** The peers' work in the game that provides the first links; empty if there is none. */
     final List<Part> before;
@@ -126,6 +152,9 @@ final class LargeGameModel {
         this.game = scenario.game();
         this.peers = simulation.peers();
         this.byDelay = simulation.metric().equals("delay");
+        this.estimatesEarlyEpochs = EarlyEpochs.areEstimated(scenario, peers);
+        this.logs = simulation.seed() == 0 && !game.large(peers);
+        this.hasScript = grid.hasScript(simulation);
         List<GroupShare> shares = GroupShare.of(
                 scenario.groups(), new Group.Policy(choice.selection(), choice.made()), peers, simulation.degree());
         this.links = shares.stream()
@@ -189,17 +218,57 @@ final class LargeGameModel {
         return parts;
     }
 
+    /** Returns the model of a simulation in mode {@code game} if it predicts its time, and otherwise null. */
+    static @Nullable LargeGameModel ofTime(Grid grid, Simulation simulation) {
+        if (grid.scenario(simulation).simulated()) {
+            return null;
+        }
+        boolean large = grid.scenario(simulation).largeGame(simulation.peers());
+        if (!large && simulation.peers() <= GamePlan.FEW_PEERS) {
+            return null;
+        }
+        LargeGameModel model = new LargeGameModel(grid, simulation);
+        boolean quick = model.before.isEmpty()
+                && model.parts.stream().allMatch(part -> (part.constant && !part.joins) || model.readsFewCosts(part));
+        return large || quick ? model : null;
+    }
+
+    private boolean readsFewCosts(Part part) {
+        return byDelay && PolicyHints.of(part.policy).readsFewCosts() && game.filter() == 0;
+    }
+
+    private static int blocks(Part part) {
+        return PolicyInputs.blocks(part.policy, DeclaredPolicy.ANY_DEGREE);
+    }
+
+    /** Returns the number of blocks that are flooded in an epoch. */
+    private int blocks() {
+        return parts.stream().mapToInt(LargeGameModel::blocks).max().orElse(0);
+    }
+
+    /** Returns the time of measuring the paths, in single searches. */
+    private double measuringSearches(int epochs) {
+        int reported = Math.min(epochs, game.measureEpochs());
+        if (game.large(peers)) {
+            return (double) reported * Math.min(peers, game.sources());
+        }
+        int exact = estimatesEarlyEpochs ? reported : epochs;
+        // An exact epoch searches from every peer, and twice more to log its change. The final measures search once.
+        return BATCH_SHARE * peers * (1 + exact * (logs ? 3 : 1)) + (double) (epochs - exact) * ESTIMATE_SEARCHES;
+    }
+
     double seconds() {
         int epochs = epochs(game, parts);
-        double searches = (double) Math.min(epochs, game.measureEpochs()) * Math.min(peers, game.sources());
-        double work = 0;
+        double searches = measuringSearches(epochs) + (double) epochs * blocks();
+        double work = logs ? epochs * links * LOG_SECONDS : 0;
         for (Part part : parts) {
-            work += part.share * turnSeconds(part, epochs);
+            double scoring = links * blocks(part) * (hasScript ? SCRIPT_DELIVERY_SECONDS : DELIVERY_SECONDS);
+            work += part.share * (turnSeconds(part, epochs) + epochs * (scoring + (hasScript ? SCRIPT_SECONDS : 0)));
         }
         for (Part part : before) {
             work += part.share * turnSeconds(part, epochs(game.ofPredecessor(), before));
         }
-        double perPeer = PEER_SECONDS + slowdown() * (searches * SEARCH_SECONDS * links + work);
+        double perPeer = PEER_SECONDS + slowdown() * (searches * SEARCH_SECONDS * (links + SEARCH_PEER_LINKS) + work);
         return START_SECONDS * Math.min(1, peers / PEERS) + peers * perPeer;
     }
 
@@ -217,14 +286,14 @@ final class LargeGameModel {
 
     /** Returns the time of one peer's decisions, without the slowdown that all decisions share. */
     private double turnSeconds(Part part, int epochs) {
-        if (byDelay && PolicyHints.of(part.policy).readsFewCosts() && game.filter() == 0) {
+        if (readsFewCosts(part)) {
             return epochs * FEW_COSTS_SECONDS;
         }
         if (!part.constant) {
             return amongAllSeconds(part.decision, epochs);
         }
         LandmarkRule rule = part.sharedVectors();
-        double seconds = epochs * (rule == null ? SHORTLIST_SECONDS : READ_SECONDS * reads(rule));
+        double seconds = epochs * (rule == null ? SHORTLIST_SECONDS * links : READ_SECONDS * reads(rule));
         return seconds + (part.joins ? amongAllSeconds(part.decision, 1) : 0);
     }
 
@@ -262,6 +331,7 @@ final class LargeGameModel {
         boolean compact = honest && parts.stream().allMatch(part -> part.constant && !part.joins);
         double own = vectors + (compact ? 0 : SLOT_BYTES * (widest - links)) + (searches ? SEARCH_BYTES_PER_PEER : 0);
         double costs = (double) Double.BYTES * game.measureEpochs();
-        return (long) (FIXED_BYTES + peers * (PEER_BYTES + LINK_BYTES * links + own + costs));
+        double floods = (double) Integer.BYTES * blocks();
+        return (long) (FIXED_BYTES + peers * (PEER_BYTES + LINK_BYTES * links + own + costs + floods));
     }
 }

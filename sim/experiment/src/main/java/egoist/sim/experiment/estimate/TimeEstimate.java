@@ -3,6 +3,7 @@ package egoist.sim.experiment.estimate;
 import egoist.protocol.policy.PolicyHints;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.changes.BestChanges;
+import egoist.sim.experiment.EarlyEpochs;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Simulation;
 import egoist.sim.game.GameProgress;
@@ -129,11 +130,15 @@ public record TimeEstimate(double seconds, int known, long cores) {
         return simulations.stream()
                 .mapToLong(simulation -> grid.scenario(simulation).partialViews()
                                 || grid.hasScript(simulation)
-                                || (grid.scenario(simulation).largeGame(simulation.peers())
-                                        && !new LargeGameModel(grid, simulation).sharesWork())
+                                || decidesOnOneThread(grid, simulation)
                         ? 1
                         : 2)
                 .sum();
+    }
+
+    private static boolean decidesOnOneThread(Grid grid, Simulation simulation) {
+        LargeGameModel large = LargeGameModel.ofTime(grid, simulation);
+        return large != null && !large.sharesWork();
     }
 
     /** Returns the share of a simulation's estimated time that its published messages take. */
@@ -187,7 +192,9 @@ public record TimeEstimate(double seconds, int known, long cores) {
 
     /** Returns the duration of a small game's first epochs together, in later epochs. */
     public static double gameWork(Grid grid, Simulation simulation, double epochs) {
-        double logging = simulation.seed() == 0 && knowledge(grid, simulation) == Knowledge.LANDMARKS
+        boolean logsCosts =
+                simulation.seed() == 0 && !EarlyEpochs.areEstimated(grid.scenario(simulation), simulation.peers());
+        double logging = logsCosts && knowledge(grid, simulation) == Knowledge.LANDMARKS
                 ? LOGGING_EPOCHS * (1 - StrictMath.exp(-epochs / SETTLING_EPOCHS))
                 : 0;
         return epochs + Math.min(1, epochs) * (firstEpoch(grid, simulation) - 1) + logging;
@@ -269,8 +276,9 @@ public record TimeEstimate(double seconds, int known, long cores) {
         if (planner.isPresent()) {
             return planner.get().seconds(simulation.peers()) + MessageModel.seconds(grid, simulation);
         }
-        if (scenario.largeGame(simulation.peers())) {
-            return new LargeGameModel(grid, simulation).seconds() + MessageModel.seconds(grid, simulation);
+        LargeGameModel large = LargeGameModel.ofTime(grid, simulation);
+        if (large != null) {
+            return large.seconds() + MessageModel.seconds(grid, simulation);
         }
         return gameWork(grid, simulation, epochs(grid, simulation)) * epochSeconds(grid, simulation)
                 + MessageModel.seconds(grid, simulation);
