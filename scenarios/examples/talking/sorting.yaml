@@ -7,4 +7,4 @@ peers: [32, 128, 512]
 k: 4
 policies: [t_man.py]
 seeds: 3
-game: {epochs: 15, epoch: 1s, exact-up-to: 10}    # above this size, mode game is faster, because a problem lists only a few members
+game: {epochs: 15, epoch: 1s}

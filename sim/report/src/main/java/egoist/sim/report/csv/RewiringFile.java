@@ -26,6 +26,7 @@ import java.util.Locale;
  *       and with its new links. The other peers' links are the same in both values. A missing path enters the mean with
  *       a penalty cost, and is counted in {@code unreachable_before} or {@code unreachable_after}. For the cause
  *       {@code observed}, the two costs come from the two snapshots instead; see {@code RewiringLog.compare}.
+ *       The four columns are empty in epochs that were logged without costs.
  * </ul>
  *
  * <p>The file has at most {@value #MAX_ROWS} rows. A simulation that would exceed this limit is omitted entirely.
