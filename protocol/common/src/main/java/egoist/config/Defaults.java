@@ -67,7 +67,7 @@ final class Defaults {
             items.forEach(item -> filled.add(fill(several.item(), item)));
             return new YamlList(filled, value.origin());
         }
-        if (shape instanceof Shape.Selected selected) {
+        if (shape.of(value) instanceof Shape.Selected selected) {
             YamlValue expanded = expand(selected, value);
             return selected.entry(expanded)
                     .map(entry -> selectedMap(selected, entry, expanded))

@@ -9,12 +9,12 @@ import java.util.Optional;
 /**
  * Expands an abbreviation in scenario files. In full, a setting such as {@code network.latency} names a model and its
  * data file, as in {@code {model: matrix, file: d.csv}}. The user may write just {@code d.csv} or {@code {file:
- * d.csv}}, and this class fills in the model {@code matrix}. If a setting accepts the model {@code links} and not
- * {@code matrix}, this class fills in {@code links}.
+ * d.csv}}, and this class fills in the model {@code matrix}. If a setting accepts the model {@code links} or
+ * {@code table} instead, this class fills in that one.
  */
 final class ImpliedMatrix {
     /** The models that a file implies. A registry has at most one of them. */
-    private static final List<String> MODELS = List.of("matrix", "links");
+    private static final List<String> MODELS = List.of("matrix", "links", "table");
 
     static final String FILE = "file";
 

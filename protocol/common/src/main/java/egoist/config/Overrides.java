@@ -351,7 +351,10 @@ final class Overrides {
             return new YamlList(List.of(old), old.origin());
         }
         Shape inner = shape == null ? null : shape.single();
-        if (part.key() instanceof String && inner instanceof Shape.Selected selected && old != null) {
+        if (part.key() instanceof String
+                && inner != null
+                && old != null
+                && inner.of(old) instanceof Shape.Selected selected) {
             // A later line of the same file may still name the model.
             return old instanceof YamlMap && !replaces ? old : Defaults.expand(selected, old);
         }

@@ -52,7 +52,8 @@ final class SchemaWriter {
         if (shape instanceof Shape.Scalar scalar) {
             return scalar(scalar.parameter());
         } else if (shape instanceof Shape.Sweep sweep) {
-            return sweep(sweep);
+            Shape.Selected table = sweep.table();
+            return table == null ? sweep(sweep) : withTable(sweep(sweep), table);
         } else if (shape instanceof Shape.Selected selected) {
             return reference(selected);
         } else if (shape instanceof Shape.Sweeps) {
@@ -75,7 +76,8 @@ final class SchemaWriter {
     /** Lets editors accept dotted keys. Only Egoist checks their values, because listing them all would double the schema. */
     private static ObjectNode withDottedKeys(ObjectNode schema, List<Key> keys) {
         List<String> outer = keys.stream()
-                .filter(key -> !(key.shape() instanceof Shape.Scalar || key.shape() instanceof Shape.Sweep))
+                .filter(key -> !(key.shape() instanceof Shape.Scalar
+                        || (key.shape() instanceof Shape.Sweep sweep && sweep.table() == null)))
                 .map(Key::name)
                 .toList();
         if (!outer.isEmpty()) {
@@ -161,6 +163,13 @@ final class SchemaWriter {
         schema.putArray("type").add(type).add("string");
         range(schema, parameter);
         schema.put("pattern", pattern);
+    }
+
+    private ObjectNode withTable(ObjectNode numbers, Shape.Selected table) {
+        ObjectNode schema = JSON.objectNode();
+        ObjectNode namesFile = schema.putObject("if").put("pattern", Shape.Sweep.FILE_NAMES);
+        namesFile.putArray("type").add("string").add("object");
+        return schema.set("then", reference(table)).set("else", numbers);
     }
 
     private static ObjectNode sweep(Shape.Sweep sweep) {

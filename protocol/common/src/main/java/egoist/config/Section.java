@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -144,9 +145,17 @@ public final class Section {
                 : List.of();
     }
 
+    /** Returns whether a {@link Shape.Sweep} setting names a data file instead of numbers. */
+    public boolean namesTable(String key) {
+        return has(key) && key(key).shape().of(value(key)) instanceof Shape.Selected;
+    }
+
     /** Returns the integers of a {@link Shape.Sweep} setting. */
     public List<Integer> sweep(String key) {
         YamlValue value = value(key);
+        if (made.get(path.child(key)) instanceof IntSupplier table) {
+            return List.of(table.getAsInt());
+        }
         if (value instanceof YamlList list) {
             return list.items().stream().map(Section::wholeNumber).toList();
         }
@@ -210,7 +219,7 @@ public final class Section {
 
     /** Returns the registry entry that the key selects. */
     public Selection selection(String key) {
-        return selection((Shape.Selected) key(key).shape(), value(key));
+        return selection((Shape.Selected) key(key).shape().of(value(key)), value(key));
     }
 
     /**

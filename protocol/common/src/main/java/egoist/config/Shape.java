@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,11 @@ public sealed interface Shape {
      */
     @Nullable
     Shape below(YamlValue value, Object part);
+
+    /** Returns the shape that a value has, if this one allows several. */
+    default Shape of(YamlValue value) {
+        return this;
+    }
 
     /**
      * A single number, text, duration, flag or file name.
@@ -63,14 +69,40 @@ public sealed interface Shape {
      * @param parameter an INTEGER parameter that gives the allowed range of each number
      * @param words a regular expression for keywords that may be written instead of numbers; empty if there are none
      * @param example one such keyword, for messages
+     * @param table a data file that may be named instead of numbers; null if there is none. The object made from it is an
+     *     {@link java.util.function.IntSupplier} of the number
      */
-    record Sweep(Parameter parameter, String words, String example) implements Shape {
+    record Sweep(
+            Parameter parameter,
+            String words,
+            String example,
+            @Nullable Selected table) implements Shape {
+
+        /** Unlike a range such as 2..8, the name of a file has a suffix or a folder. The JSON Schema uses this too. */
+        static final String FILE_NAMES = "\\.[A-Za-z][A-Za-z0-9]*$|/";
+
+        /** Creates a setting that cannot name a file. */
+        public Sweep(Parameter parameter, String words, String example) {
+            this(parameter, words, example, null);
+        }
+
+        @Override
+        public Shape of(YamlValue value) {
+            boolean namesFile = value instanceof YamlMap
+                    || (value instanceof YamlScalar scalar
+                            && scalar.value() instanceof String text
+                            && Pattern.compile(FILE_NAMES).matcher(text).find());
+            return table != null && namesFile ? table : this;
+        }
 
         @Override
         public String expects() {
             return "a whole number" + range(parameter)
                     + ", a list like [2, 4], or a range like 2..8 or 20..100 step 20"
-                    + (example.isEmpty() ? "" : ", or " + example);
+                    + (example.isEmpty() ? "" : ", or " + example)
+                    + (table == null
+                            ? ""
+                            : ", or the file of a " + table.registry().kind());
         }
 
         /** Whether the text is one of the keywords that this setting accepts in place of numbers. */
@@ -80,7 +112,10 @@ public sealed interface Shape {
 
         @Override
         public @Nullable Shape below(YamlValue value, Object part) {
-            return part instanceof Integer ? new Scalar(parameter) : null;
+            if (part instanceof Integer) {
+                return new Scalar(parameter);
+            }
+            return table == null ? null : table.below(value, part);
         }
     }
 

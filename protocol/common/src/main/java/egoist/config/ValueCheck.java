@@ -88,6 +88,8 @@ final class ValueCheck {
             found(path, violations.notFinite(scalar, path));
         } else if (shape instanceof Shape.Scalar scalar) {
             scalar(scalar, reportedShape, value, path);
+        } else if (shape instanceof Shape.Sweep && shape.of(value) instanceof Shape.Selected table) {
+            check(table, table, value, path);
         } else if (shape instanceof Shape.Sweep sweep) {
             sweep(sweep, value, path);
         } else if (shape instanceof Shape.Selected selected && ImpliedMatrix.isMeant(selected, value)) {

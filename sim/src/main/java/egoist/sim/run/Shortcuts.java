@@ -128,8 +128,9 @@ final class Shortcuts {
         List<Choice> best = Stream.concat(policies.stream().limit(others.isEmpty() ? MAX_SHOWN : 1), others.stream())
                 .limit(MAX_SHOWN)
                 .toList();
-        // The size is often what a study is about, so fewer peers are the last resort.
-        String lines = (best.isEmpty() ? worthwhile(estimated(peers()), seconds, scale) : best)
+        // The size is often what a study is about, so fewer peers are the last resort. A number would replace a table.
+        boolean hasTable = grid.scenarios().values().stream().anyMatch(each -> each.peerTable() != null);
+        String lines = (best.isEmpty() && !hasTable ? worthwhile(estimated(peers()), seconds, scale) : best)
                 .stream().map(each -> each.text(scale, width)).collect(Collectors.joining());
         return lines.isEmpty() ? Optional.empty() : Optional.of("to shorten this run:" + lines);
     }

@@ -39,10 +39,10 @@ public final class SimulationKeys {
     /**
      * Matches the settings that only describe the run or determine which simulations it has, such as the name and the
      * list of policies. These settings are not hashed, so that adding a policy or a seed keeps the finished simulations
-     * valid.
+     * valid. The settings of a table of peers are hashed.
      */
-    private static final Pattern GRID_SETTINGS =
-            Pattern.compile("(name|description|compare|assert|peers|k|metric|policies|today|today-links|today-both-ways"
+    private static final Pattern GRID_SETTINGS = Pattern.compile(
+            "(?!peers\\.)(name|description|compare|assert|peers|k|metric|policies|today|today-links|today-both-ways"
                     + "|today-changes|today-new-k|seeds|sweep|where|history|measures)([.\\[].*)?");
 
     /**

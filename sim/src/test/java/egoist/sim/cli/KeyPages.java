@@ -26,7 +26,16 @@ final class KeyPages {
     private static final List<Page> PAGES = List.of(
             new Page(
                     "scenario-keys.md",
-                    List.of(TOP, "compare", "game", "groups", "metric", "preference model", "start", "measure")),
+                    List.of(
+                            TOP,
+                            "compare",
+                            "game",
+                            "groups",
+                            "peer table",
+                            "metric",
+                            "preference model",
+                            "start",
+                            "measure")),
             new Page("protocol-keys.md", List.of("protocol")),
             new Page(
                     "network-keys.md",

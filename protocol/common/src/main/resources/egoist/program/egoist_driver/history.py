@@ -29,7 +29,7 @@ class Event(NamedTuple):
 
 
 class Peer(NamedTuple):
-    """What never changes about a peer. k is the number of links that it may open."""
+    """What never changes about a peer. k is the number of links that it may open, and weight its share of all weight."""
 
     number: int
     group: str
@@ -39,6 +39,8 @@ class Peer(NamedTuple):
     key: int
     k: int
     both_ways: bool
+    weight: float
+    columns: dict[str, str]
 
 
 class Events(Sequence[Event]):

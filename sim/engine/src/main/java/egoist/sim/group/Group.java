@@ -54,11 +54,12 @@ public record Group(
      * @param count the number of peers, drawn at random
      * @param names the names of nodes, or the ids of peers
      * @param places regions or places
+     * @param rows the ids of the peers that a condition has selected in the table of peers
      */
-    public record Members(double share, int count, List<String> names, List<String> places) {
+    public record Members(double share, int count, List<String> names, List<String> places, List<Integer> rows) {
         /** Returns whether the peers are listed rather than drawn. */
         public boolean listed() {
-            return !names.isEmpty() || !places.isEmpty();
+            return !names.isEmpty() || !places.isEmpty() || !rows.isEmpty();
         }
 
         /** Returns the number of peers to draw from {@code peers}, before rounding. */
@@ -71,7 +72,7 @@ public record Group(
     public static Group others() {
         return new Group(
                 OTHERS,
-                new Members(0, 0, List.of(), List.of()),
+                new Members(0, 0, List.of(), List.of(), List.of()),
                 null,
                 0,
                 true,

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 
 /**
  * Finds the ids of the simulated peers that belong to a group if the scenario lists the group's peers explicitly, by
- * name ({@code names}) or by location ({@code places}).
+ * name ({@code names}), by location ({@code places}) or by their columns in the table of peers ({@code where}).
  */
 final class ListedPeers {
     private ListedPeers() {}
@@ -18,7 +18,7 @@ final class ListedPeers {
             return new PeerList(members.names(), peers).ids().stream();
         }
         if (members.places().isEmpty()) {
-            return IntStream.empty();
+            return members.rows().stream().mapToInt(Integer::intValue);
         }
         int[] entries = peers.entries(members.places(), NumberMeaning.NODES, true);
         return IntStream.range(0, entries.length).filter(peer -> entries[peer] >= 0);

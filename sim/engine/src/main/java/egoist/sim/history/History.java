@@ -2,6 +2,7 @@ package egoist.sim.history;
 
 import egoist.protocol.overlay.OverlayEvent;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,12 +17,14 @@ public interface History {
      * What never changes about a peer.
      *
      * @param group empty if the scenario has no groups
-     * @param place empty if the network has no names
+     * @param place its name in a table of peers, or else that of its node; empty if the network has no names
      * @param longitude in degrees east; NaN if it is unknown
      * @param latitude in degrees north; NaN if it is unknown
      * @param key the number that a policy reads as this peer's key
      * @param k the number of links that the peer may open
      * @param bothWays whether the links that it opens also carry traffic back
+     * @param weight its share of the weight of all peers, such as of the stake
+     * @param columns its cells in the table of peers, by heading; empty without such a table
      */
     record Peer(
             int number,
@@ -31,7 +34,23 @@ public interface History {
             double latitude,
             long key,
             int k,
-            boolean bothWays) {}
+            boolean bothWays,
+            double weight,
+            Map<String, String> columns) {
+
+        /** Creates a peer without columns, whose weight is unknown. */
+        public Peer(
+                int number,
+                String group,
+                String place,
+                double longitude,
+                double latitude,
+                long key,
+                int k,
+                boolean bothWays) {
+            this(number, group, place, longitude, latitude, key, k, bothWays, Double.NaN, Map.of());
+        }
+    }
 
     /** A link, which {@code peer} chose. */
     record Link(int peer, int other) {}

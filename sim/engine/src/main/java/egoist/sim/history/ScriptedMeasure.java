@@ -39,7 +39,9 @@ public record ScriptedMeasure(MeasureScript script) implements Measure {
                         .add(orNull(peer.latitude()))
                         .add(peer.key() & MeasureScript.EXACT_BITS)
                         .add(peer.k())
-                        .add(peer.bothWays()));
+                        .add(peer.bothWays())
+                        .add(peer.weight())
+                        .add(JsonMapper.shared().<JsonNode>valueToTree(peer.columns())));
         return script.measure(request, question -> costs(stored, question))
                 .valueStream()
                 .map(ScriptedMeasure::result)

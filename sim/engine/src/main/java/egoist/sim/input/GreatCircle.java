@@ -12,6 +12,11 @@ public final class GreatCircle {
 
     private GreatCircle() {}
 
+    /** Returns the one-way delay of light in fibre over a distance, at least 1 µs. */
+    public static int micros(double kilometres) {
+        return (int) Math.max(1, Math.round(kilometres * MICROS_PER_KM));
+    }
+
     /** Returns the distance between two locations given in degrees, by the haversine formula. */
     public static double kilometres(double latitude, double longitude, double toLatitude, double toLongitude) {
         double a = StrictMath.toRadians(latitude);

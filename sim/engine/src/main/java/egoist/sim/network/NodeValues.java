@@ -67,6 +67,12 @@ public record NodeValues(
             }
             return new Shuffle(size).draw(peers.count(), seeds.random("assigned " + what));
         }
+        if (match == null && size != peers.count() && !peers.place(0).site().isEmpty()) {
+            throw DataException.in(
+                    file,
+                    "has no names, and " + size + " rows for the table's " + peers.count()
+                            + " peers; name the peers or their places");
+        }
         int[] entries = match == null
                 ? IntStream.range(0, peers.count()).map(peers::row).toArray()
                 : match.entries();

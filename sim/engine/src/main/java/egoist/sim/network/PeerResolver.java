@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  *
  * <p>If the simulated network is built from measurements between real hosts, each peer is placed on one of those hosts.
+ * (In a table of peers, each peer is a host of its own, and may be on a larger {@linkplain Place#site site}.)
  * A name then refers to all peers on the host with that name, id or {@linkplain OtherNames other name}. A number normally refers to a
  * host too: the host whose name or id is that number, or else the host at that position in the measurements. In some
  * cases a number is read as a peer id instead, for example if no such host exists; {@link #meaning} has the exact rule.
@@ -96,6 +97,21 @@ public final class PeerResolver {
             for (int row = 0; row < nodes.declared().size(); row++) {
                 add(nodes.declared().get(row), row);
             }
+            addSites();
+        }
+
+        /** Lets the name of a site stand for the peers on it, unless it is a number or the name of a peer. */
+        private void addSites() {
+            Map<String, List<Integer>> bySite = IntStream.range(0, count)
+                    .filter(peer -> !place(peer).site().isEmpty())
+                    .boxed()
+                    .collect(
+                            Collectors.groupingBy(peer -> place(peer).site(), LinkedHashMap::new, Collectors.toList()));
+            bySite.forEach((site, peers) -> {
+                if (number(site) < 0 && names.add(key(site))) {
+                    byName.put(key(site), peers);
+                }
+            });
         }
 
         /** Adds a node's id, unless it could be mistaken for the name of a node. */
@@ -343,7 +359,7 @@ public final class PeerResolver {
         // Many peers share a place, and finding its region takes a search through all cities.
         Map<Place, String> known = new HashMap<>();
         return IntStream.range(0, count)
-                .mapToObj(peer -> known.computeIfAbsent(place(peer), Place::region))
+                .mapToObj(peer -> known.computeIfAbsent(place(peer).atSite(), Place::region))
                 .toList();
     }
 

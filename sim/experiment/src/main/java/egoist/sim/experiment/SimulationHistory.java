@@ -2,15 +2,19 @@ package egoist.sim.experiment;
 
 import egoist.protocol.policy.PolicyHooks;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.data.format.PeerFile;
 import egoist.sim.history.History;
 import egoist.sim.history.StoredHistory;
+import egoist.sim.network.PeerWeights;
 import egoist.sim.network.Place;
 import egoist.sim.policy.PeerKeys;
 import egoist.sim.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Opens the event log of a finished simulation as a {@link History}, from which a user's program computes its own
@@ -26,6 +30,9 @@ final class SimulationHistory {
             throws IOException {
         WiringPolicy policy = scenario.policies().get(simulation.policy()).made();
         long[] keys = PeerKeys.read(folder).orElseGet(() -> PeerKeys.draw(simulation.peers(), shared.seeds));
+        double[] weights = PeerWeights.byPeer(scenario.preference());
+        double total = Arrays.stream(weights).sum();
+        PeerFile table = scenario.peerTable();
         List<History.Peer> peers = new ArrayList<>();
         for (int peer = 0; peer < simulation.peers(); peer++) {
             Place place = shared.network.place(peer);
@@ -37,7 +44,9 @@ final class SimulationHistory {
                     place.latitudeDegrees(),
                     keys[peer],
                     policy.degree(simulation.degree(), simulation.peers(), peer),
-                    PolicyHooks.forPeer(policy, peer).linkUse() == WiringPolicy.LinkUse.BOTH_WAYS));
+                    PolicyHooks.forPeer(policy, peer).linkUse() == WiringPolicy.LinkUse.BOTH_WAYS,
+                    weights.length == 0 ? 1.0 / simulation.peers() : weights[peer] / total,
+                    table == null ? Map.of() : table.columns(peer)));
         }
         return new StoredHistory(
                 folder,

@@ -35,6 +35,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Checks, before an experiment starts, that its data files have values for every simulated machine on which a peer will
@@ -157,7 +158,10 @@ final class DataCoverageChecks {
             }
         }
         Set<String> known = new TreeSet<>();
-        places.stream().map(Place::name).filter(name -> !name.isEmpty()).forEach(known::add);
+        places.stream()
+                .flatMap(place -> Stream.of(place.name(), place.site()))
+                .filter(name -> !name.isEmpty())
+                .forEach(known::add);
         String allowed = known.size() > MAX_LISTED ? "the places of the network" : String.join(", ", known);
         if (places.stream().anyMatch(place -> !place.region().isEmpty())) {
             known.addAll(Place.REGIONS);

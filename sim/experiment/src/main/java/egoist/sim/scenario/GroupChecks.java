@@ -78,13 +78,14 @@ final class GroupChecks {
         } else if (!name.equals(Group.OTHERS) && given.isEmpty()) {
             problems.add(block.blockProblem(
                     ScenarioCodes.BAD_GROUP,
-                    "the group '" + name + "' needs one of share, count, names and places",
+                    "the group '" + name + "' needs one of share, count, names, places and where",
                     "for example, 'share: 25%'"));
         } else if (given.size() > 1) {
             problems.add(block.problem(
                     ScenarioCodes.BAD_GROUP,
                     given.get(1),
-                    "a group takes only one of share, count, names and places, not " + String.join(" and ", given)));
+                    "a group takes only one of share, count, names, places and where, not "
+                            + String.join(" and ", given)));
         }
     }
 

@@ -28,8 +28,10 @@ import org.jspecify.annotations.Nullable;
 final class GroupFormat {
     static final String KEY = "groups";
 
+    static final String WHERE = "where";
+
     /** The keys that select a group's peers. A group has exactly one of them. */
-    static final List<String> SELECTORS = List.of("share", "count", "names", "places");
+    static final List<String> SELECTORS = List.of("share", "count", "names", "places", WHERE);
 
     /** The keys of the scenario's {@code misbehaviour:} block that a group cannot set. */
     private static final Set<String> COMMON_MISBEHAVIOUR = Set.of("share", "audit", "tolerance");
@@ -54,6 +56,10 @@ final class GroupFormat {
                         "places",
                         new Shape.Several(new Shape.Scalar(Parameter.text("places", null, "")), "places"),
                         "the regions or places whose peers form the group"),
+                optional(Parameter.text(
+                        WHERE,
+                        null,
+                        "the group's peers, by their columns in the table of 'peers', like provider=aws|gcp")),
                 optional("policy", policy, "the policy of the group's peers; by default each of 'policies' in turn"),
                 optional(Parameter.integer(
                         "k", null, 1, maxPeers - 1, "number of links of the group's peers; by default the run's k")),
@@ -111,7 +117,7 @@ final class GroupFormat {
         return optional(
                 KEY,
                 new Shape.Named(new Shape.Block(keys)),
-                "groups of peers with their own policy or abilities, each given by share, count, names or places;"
+                "groups of peers with their own policy or abilities, each given by share, count, names, places or where;"
                         + " the remaining peers form the group others");
     }
 
@@ -133,11 +139,11 @@ final class GroupFormat {
         List<Group> all = new ArrayList<>();
         blocks.forEach((name, block) -> {
             if (!name.equals(Group.OTHERS)) {
-                all.add(group(name, block, registries, speedUp));
+                all.add(group(name, block, PeerTableKey.selected(scenario, block), registries, speedUp));
             }
         });
         Section others = blocks.get(Group.OTHERS);
-        all.add(others == null ? Group.others() : group(Group.OTHERS, others, registries, speedUp));
+        all.add(others == null ? Group.others() : group(Group.OTHERS, others, List.of(), registries, speedUp));
         Set<String> swept = scenario.axes("sweep").stream()
                 .map(axis -> axis.key().split("\\.", -1))
                 .filter(parts -> parts.length == 3 && parts[0].equals(KEY) && SELECTORS.contains(parts[2]))
@@ -146,7 +152,8 @@ final class GroupFormat {
         return Groups.of(all, swept);
     }
 
-    private static Group group(String name, Section block, ScenarioRegistries registries, SpeedUp speedUp) {
+    private static Group group(
+            String name, Section block, List<Integer> rows, ScenarioRegistries registries, SpeedUp speedUp) {
         Parameters values = block.parameters();
         return new Group(
                 name,
@@ -154,7 +161,8 @@ final class GroupFormat {
                         block.has("share") ? values.number("share") : 0,
                         block.has("count") ? values.integer("count") : 0,
                         block.texts("names"),
-                        block.texts("places")),
+                        block.texts("places"),
+                        rows),
                 block.has("policy")
                         ? new Group.Policy(
                                 block.selection("policy"),

@@ -47,7 +47,7 @@ final class ListChecks {
         ListChecks checks = new ListChecks(scenario, section);
         Map<String, Section> blocks = section.sections(GroupFormat.KEY);
         for (Group group : scenario.groups().all()) {
-            if (group.members().listed()) {
+            if (group.members().listed() && group.members().rows().isEmpty()) {
                 checks.group(group.members(), Objects.requireNonNull(blocks.get(group.name())));
             }
         }
@@ -74,7 +74,8 @@ final class ListChecks {
     }
 
     private boolean hasRegions() {
-        return places().stream().anyMatch(place -> !place.region().isEmpty());
+        return places().stream()
+                .anyMatch(place -> place.located() || !place.region().isEmpty());
     }
 
     /** Returns whether a name is that of a node on which no seed places a peer. */

@@ -66,7 +66,7 @@ final class MatchedFiles {
 
     /** Refuses each file that would go to random peers unasked, although the network is the user's own file. */
     static List<Problem> problems(Scenario scenario, Section section) {
-        if (scenario.setting("network.latency.file").isEmpty()) {
+        if (scenario.setting("network.latency.file").isEmpty() && scenario.peerTable() == null) {
             return List.of();
         }
         try {

@@ -13,6 +13,7 @@ import egoist.sim.application.propagation.Propagation;
 import egoist.sim.assertion.Assertion;
 import egoist.sim.churn.ChurnModel;
 import egoist.sim.data.FileSummary;
+import egoist.sim.data.format.PeerFile;
 import egoist.sim.engine.FloodWorkload;
 import egoist.sim.fault.Fault;
 import egoist.sim.game.GameConfig;
@@ -76,6 +77,7 @@ import org.jspecify.annotations.Nullable;
  * @param messages the {@code messages:} block; see {@link #publishes}
  * @param measures the user's own programs that compute results; the label of each is empty unless it is given
  * @param start the links from which every policy starts; null without the key {@code start}
+ * @param peerTable the table with a row for each peer; null if {@code peers} gives numbers
  */
 @Value.Builder
 public record Scenario(
@@ -110,7 +112,8 @@ public record Scenario(
         Groups groups,
         MessageLoad messages,
         List<Selection> measures,
-        @Nullable UntouchedLinks start) {
+        @Nullable UntouchedLinks start,
+        @Nullable PeerFile peerTable) {
 
     /**
      * An entry that the scenario selects from a registry, such as a policy or a metric, together with the object

@@ -19,6 +19,7 @@ import egoist.sim.assertion.Assertion;
 import egoist.sim.game.GameConfig;
 import egoist.sim.group.Misbehaviour;
 import egoist.sim.network.LatencyModel;
+import egoist.sim.network.model.DistanceLatency;
 import egoist.sim.policy.PolicyProfile;
 import egoist.sim.sweep.Condition;
 import egoist.sim.sweep.Point;
@@ -307,7 +308,17 @@ final class ScenarioChecks implements ConfigReader.CrossCheck {
     }
 
     private void room(Section scenario, List<Problem> problems) {
-        if (!scenario.sound("peers") || !scenario.section("network").sound("latency")) {
+        if (!scenario.sound("peers")
+                || scenario.namesTable("peers")
+                || !scenario.section("network").sound("latency")) {
+            return;
+        }
+        if (scenario.section("network").selection("latency").name().equals(DistanceLatency.NAME)) {
+            problems.add(scenario.problem(
+                    ConfigCodes.NOT_TOGETHER,
+                    "peers",
+                    "the latency model '" + DistanceLatency.NAME
+                            + "' needs a table of peers with the columns lat and lon"));
             return;
         }
         LatencyModel latency = NetworkChecks.latency(scenario.section("network"), registries);

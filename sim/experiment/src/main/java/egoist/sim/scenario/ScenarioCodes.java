@@ -167,7 +167,7 @@ public final class ScenarioCodes {
         """);
 
     static final Code BAD_GROUP = new Code("E140", "invalid group", """
-        A group has a name and exactly one of share, count, names and places:
+        A group has a name and one of share, count, names, places and where:
             groups:
               adopters: {share: 25%, policy: best-response}
               relays: {count: 5, k: 16}

@@ -237,10 +237,14 @@ public final class ScenarioFormat {
     private static Key peers() {
         String description =
                 "number of peers n; several values make a grid; all: every node of a measured network; at most"
-                        + " 50: every measured node up to 50, or 50 on a generated network";
+                        + " 50: every measured node up to 50, or 50 on a generated network; or a table with a row for each peer";
         Parameter number = Parameter.integer("peers", null, 2, MAX_PEERS, description);
         return new Key(
-                "peers", new Shape.Sweep(number, MeasuredPeers.WORDS, "all"), MeasuredPeers.ALL, false, description);
+                "peers",
+                new Shape.Sweep(number, MeasuredPeers.WORDS, "all", PeerTableKey.shape()),
+                MeasuredPeers.ALL,
+                false,
+                description);
     }
 
     private static Key degree() {

@@ -26,6 +26,7 @@ import egoist.sim.group.Groups;
 import egoist.sim.group.Misbehaviour;
 import egoist.sim.network.BandwidthModel;
 import egoist.sim.network.JitterModel;
+import egoist.sim.network.LatencyModel;
 import egoist.sim.network.LoadModel;
 import egoist.sim.network.NetworkModels;
 import egoist.sim.network.NodePreference;
@@ -264,8 +265,15 @@ public final class ScenarioReader {
             all.addAll(MeasuredPeers.numbers(section.value(), registries));
             section = reader.readGiven(source, all);
         }
+        if (section.value() != null && all.addAll(PeerTableKey.settings(section.value()))) {
+            section = reader.readGiven(source, all);
+        }
         if (section.value() == null) {
             return Checked.failed(section.problems());
+        }
+        List<Problem> ofTable = PeerTableKey.problems(section.value(), registries);
+        if (!ofTable.isEmpty()) {
+            return Checked.failed(ofTable);
         }
         Scenario scenario = scenario(
                 section.value(), stem(file), source.text(), axes.isEmpty() ? Modes.axes(section.value()) : axes);
@@ -329,7 +337,7 @@ public final class ScenarioReader {
         SpeedUp speedUp = SpeedUp.of(section);
         List<Setting> settings = ProtocolBlock.withDefaults(
                 section.settings().stream().map(Modes::unwrapped).toList(), Modes.anyNodes(section, axes));
-        NetworkModels network = network(section.section("network"), speedUp);
+        NetworkModels network = network(section.section("network"), PeerTableKey.latency(section, registries), speedUp);
         Preference preference = preference(section);
         List<Scenario.Chosen<WiringPolicy>> policies = chosen(section, "policies", registries.policies());
         Groups groups = GroupFormat.read(section, registries);
@@ -368,7 +376,8 @@ public final class ScenarioReader {
                 groups,
                 MessagesBlock.read(section),
                 MeasuresKey.read(section),
-                StartKey.read(section));
+                StartKey.read(section),
+                PeerTableKey.read(section));
     }
 
     private List<Application> applications(Section section) {
@@ -387,7 +396,7 @@ public final class ScenarioReader {
     }
 
     private Preference preference(Section section) {
-        Preference preference = section.made("preferences", registries.preferences(), Preference.class);
+        Preference preference = PeerTableKey.preference(section, registries);
         if (preference instanceof TablePreference table
                 && section.selection("preferences").values().get("file") instanceof Path file) {
             WeightRows read = WeightRows.read(file);
@@ -450,9 +459,9 @@ public final class ScenarioReader {
                 .toList();
     }
 
-    private NetworkModels network(Section network, SpeedUp speedUp) {
+    private NetworkModels network(Section network, LatencyModel latency, SpeedUp speedUp) {
         return new NetworkModels(
-                NetworkChecks.onHosts(NetworkChecks.latency(network, registries), network),
+                NetworkChecks.onHosts(latency, network),
                 network.made("jitter", registries.jitters(), JitterModel.class),
                 network.made("load", registries.loads(), LoadModel.class),
                 network.made("bandwidth", registries.bandwidths(), BandwidthModel.class),

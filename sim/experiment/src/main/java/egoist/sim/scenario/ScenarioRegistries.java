@@ -23,6 +23,7 @@ import egoist.sim.network.JitterModel;
 import egoist.sim.network.LatencyModel;
 import egoist.sim.network.LoadModel;
 import egoist.sim.network.model.BandwidthModels;
+import egoist.sim.network.model.DistanceLatency;
 import egoist.sim.network.model.LatencyModels;
 import egoist.sim.network.model.LoadModels;
 import egoist.sim.network.model.Stakes;
@@ -61,7 +62,7 @@ public record ScenarioRegistries(
                         BestChanges.addTo(Baselines.addTo(FixedWirings.besides(BuiltInPolicies.registry()))))),
                 Metrics.registry(),
                 Stakes.addTo(Preferences.registry(WeightRows::of)),
-                LatencyModels.registry(sets),
+                DistanceLatency.addTo(LatencyModels.registry(sets)),
                 JitterModels.registry(),
                 LoadModels.registry(),
                 BandwidthModels.registry(sets),

@@ -134,7 +134,12 @@ final class UnusedRules {
                 "the metric bandwidth",
                 PenaltyKey.NAME,
                 "a pair without a path counts as 0");
-        if (is("network.latency.model", "matrix")) {
+        unless(
+                scenario.peerTable() == null,
+                "a table of peers",
+                "network.latency.(choose|coverage|apart|counts.*)",
+                "");
+        if (is("network.latency.model", "matrix") && scenario.peerTable() == null) {
             unless(
                     is("network.latency.choose", "virtual"),
                     "this run",

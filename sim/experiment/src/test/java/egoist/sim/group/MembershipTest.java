@@ -93,7 +93,7 @@ class MembershipTest {
         groups={a: {share: 60%}, b: {count: 8}}          | the groups need 18 peers, but there are only 16
         groups={a: {share: 120%}}                        | must be a number from 0 to 1, or a percentage like 25%, not 120%
         groups={a: {share: 25}}                          | or a percentage like 25%, not 25
-        groups={a: {k: 2}}                               | needs one of share, count, names and places
+        groups={a: {k: 2}}                               | needs one of share, count, names, places and where
         groups={a: {share: 1%, count: 2}}                | not share and count
         groups={others: {count: 2}}                      | so it takes no 'count'
         groups={a.b: {count: 2}}                         | the name of a group must be

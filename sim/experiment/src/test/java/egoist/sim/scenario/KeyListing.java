@@ -49,6 +49,9 @@ public final class KeyListing {
                 continue;
             }
             String value = key.shape().expects();
+            if (key.shape() instanceof Shape.Sweep sweep && sweep.table() != null) {
+                registries.putIfAbsent(sweep.table().registry().kind(), sweep.table());
+            }
             if (key.shape().single() instanceof Shape.Selected selected) {
                 String kind = selected.registry().kind();
                 registries.putIfAbsent(kind, selected);

@@ -7,6 +7,7 @@ import egoist.sim.data.Measurements;
 import egoist.sim.data.PairValues;
 import egoist.sim.data.ReadOptions;
 import egoist.sim.data.Selection;
+import egoist.sim.data.ServerNames;
 import egoist.sim.data.Symmetry;
 import egoist.sim.data.Table;
 import egoist.sim.input.DataException;

@@ -35,7 +35,15 @@ import java.util.stream.Stream;
 public final class PlacesFormat implements FileFormat {
     public static final String ID = "places";
 
-    private static final String[] LATITUDE = {"lat", "latitude"};
+    /** The warning for delays that follow from coordinates. */
+    public static final String WARNING =
+            "the delays are those of light in fibre along the great circle; measured ones give better results";
+
+    /** Says that all delays are estimates. */
+    public static final Estimate ESTIMATE = new Estimate(1, 1, "of the delays are estimated from distances");
+
+    static final String[] LATITUDE = {"lat", "latitude"};
+    static final String[] LONGITUDE = {"lon", "lng", "long", "longitude"};
 
     @Override
     public String id() {
@@ -83,8 +91,7 @@ public final class PlacesFormat implements FileFormat {
                         .toArray())
                 .toArray(int[][]::new);
         ValueScale scale = ValueScale.written(options, Unit.KILOMETRES, DelayKind.ONE_WAY, "the format");
-        String warning =
-                "the delays are those of light in fibre along the great circle; measured ones give better results";
+
         List<String> notes = unlocated.isEmpty()
                 ? List.of()
                 : List.of("these nodes have no location, and so no delays: " + ErrorWording.list(unlocated, 5));
@@ -96,16 +103,13 @@ public final class PlacesFormat implements FileFormat {
                                 .toList(),
                         graph == null ? "column of names" : "nodes",
                         notes,
-                        List.of(warning))
-                .withChoices(choices ->
-                        choices.withEstimate(new Estimate(1, 1, "of the delays are estimated from distances")));
+                        List.of(WARNING))
+                .withChoices(choices -> choices.withEstimate(ESTIMATE));
     }
 
     private static int micros(Node from, Node to) {
         double kilometres = GreatCircle.kilometres(from.latitude(), from.longitude(), to.latitude(), to.longitude());
-        return Double.isNaN(kilometres)
-                ? PathAlgebra.NO_LINK
-                : (int) Math.max(1, Math.round(kilometres * GreatCircle.MICROS_PER_KM));
+        return Double.isNaN(kilometres) ? PathAlgebra.NO_LINK : GreatCircle.micros(kilometres);
     }
 
     private static List<Node> nodes(DataFile file, Selection selection) {
@@ -119,7 +123,7 @@ public final class PlacesFormat implements FileFormat {
         // An unusual heading such as 'server' still names the nodes.
         int name = usual >= 0 || texts.isEmpty() ? usual : texts.get(0);
         int latitude = Table.column(table.titles(), LATITUDE);
-        int longitude = Table.column(table.titles(), "lon", "lng", "long", "longitude");
+        int longitude = Table.column(table.titles(), LONGITUDE);
         if (name < 0 || latitude < 0 || longitude < 0) {
             throw DataException.in(table.file().path(), "needs a header with the columns name, lat and lon");
         }
@@ -170,7 +174,7 @@ public final class PlacesFormat implements FileFormat {
                 == nodes.size();
     }
 
-    private static double degrees(Table.Row row, int column, int most) {
+    static double degrees(Table.Row row, int column, int most) {
         double degrees = row.number(column);
         if (Math.abs(degrees) > most) {
             throw row.wrong(column, "must be -" + most + " to " + most + " degrees, not '" + row.text(column) + "'");

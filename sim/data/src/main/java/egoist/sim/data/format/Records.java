@@ -91,6 +91,21 @@ public final class Records {
                 .toList();
     }
 
+    private Records(Records other) {
+        this.original = other.original;
+        this.file = other.file;
+        this.format = other.format;
+        this.selection = other.selection;
+        this.header = other.header;
+        this.preview = other.preview;
+        this.columns = other.columns;
+    }
+
+    /** Returns the same table without the warnings and the unused rows so far, for a reading with a summary of its own. */
+    Records withoutFindings() {
+        return new Records(this);
+    }
+
     /** Opens a table that {@link egoist.sim.data.TableBuilder} has made from named cells. */
     static Records ofBuilt(DataFile table, String format, Selection selection) {
         return new Records(table, table, format, selection, null);

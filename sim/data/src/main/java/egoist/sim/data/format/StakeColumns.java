@@ -91,6 +91,19 @@ record StakeColumns(int name, int value) {
         return new StakeColumns(name >= 0 ? name : name(table, value, needsNames), value);
     }
 
+    /** Chooses the stakes in a table of peers. Only a heading counts there, because its numbers may be anything, such as ports. */
+    static int byHeading(Records table, int name, @Nullable String given) {
+        int usual = table.column("value", given, VALUES);
+        if (usual >= 0) {
+            return usual;
+        }
+        Column only = value(table, name);
+        if (!only.heading.hasAny(VALUE_WORDS)) {
+            throw unclear(table, "value", "stakes", List.of(only));
+        }
+        return only.index;
+    }
+
     private static boolean isNamesSecond(List<Column> columns, int value) {
         return value < 0 && columns.get(0).isNumeric() && columns.get(1).isText() && !isAmounts(columns.get(1));
     }

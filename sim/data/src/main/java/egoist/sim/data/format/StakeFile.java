@@ -61,6 +61,23 @@ public record StakeFile(Path file, List<String> names, double[] stakes, ReadSumm
         return read(file, selection, new Entries(file, "count", true));
     }
 
+    /** Reads one stake from each of the given rows, of which a missing one is 0. */
+    static StakeFile ofRows(Records table, List<Table.Row> rows, int value) {
+        Entries entries = new Entries(table.file().path(), "stake", false);
+        for (Table.Row row : rows) {
+            if (MissingValues.contains(row.text(value))) {
+                entries.stakes.add(0.0);
+            } else {
+                entries.add(null, row, value);
+            }
+        }
+
+        StakeFile read = entries.finish(
+                table.withoutFindings(),
+                "stakes from the column '" + table.columns().get(value).label() + "'");
+        return new StakeFile(read.file, read.names, read.stakes, read.readSummary.withNames("table"));
+    }
+
     private static StakeFile read(Path file, Selection selection, Entries entries) {
         return Records.read(
                 Records.open(file, selection), selection, cells -> StakeColumns.isHeader(cells, selection), table -> {

@@ -1,5 +1,6 @@
 package egoist.sim.network.model;
 
+import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.RefusalException;
@@ -33,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * asymmetric and may violate the triangle inequality. {@link RowChoice} excludes hosts that lack too many measurements.
  */
 final class MatrixLatency implements LatencyModel, LinkedPairs {
+    private static final String USUAL_ACCESS = "500us";
+
     private static final Parameter COVERAGE = Parameter.number(
             "coverage",
             0.9,
@@ -69,10 +72,10 @@ final class MatrixLatency implements LatencyModel, LinkedPairs {
                             APART,
                             Parameter.duration(
                                     "access",
-                                    "500us",
+                                    USUAL_ACCESS,
                                     "1us",
                                     "250ms",
-                                    "median one-way access delay of a virtual peer (heavy-tailed); only for choose: virtual")),
+                                    "median one-way access delay of a virtual peer (heavy-tailed); only for choose: virtual, or a table of 'peers'")),
                     NodeCounts.PARAMETERS,
                     List.of()));
 
@@ -193,7 +196,7 @@ final class MatrixLatency implements LatencyModel, LinkedPairs {
                 matrices,
                 parameters.micros("period"),
                 parameters.choice("after").equals("repeat"));
-        return new MatrixLatency(parameters, series, 0, null, notes, Set.of());
+        return new MatrixLatency(parameters, series, Durations.micros(USUAL_ACCESS), null, notes, Set.of());
     }
 
     /** Returns a resolver that has one peer on each node, so that it finds rows. */
@@ -217,7 +220,7 @@ final class MatrixLatency implements LatencyModel, LinkedPairs {
     }
 
     @Override
-    public LatencyModel linking(List<Link> links, int linked) {
+    public MatrixLatency linking(List<Link> links, int linked) {
         List<Matrix> filled = series.matrices().stream()
                 .map(matrix -> MatrixGaps.filled(matrix, links, linked))
                 .toList();
@@ -287,6 +290,15 @@ final class MatrixLatency implements LatencyModel, LinkedPairs {
                 first().declared(),
                 choose.equals("first") ? Set.of() : rows.leftOutRows());
         return new MatrixPlacement(series, chosen, access(peers, random), nodes, List.copyOf(allNotes));
+    }
+
+    /** Places each peer on a given row with an access delay, as {@code choose: virtual} does. No row is left out. */
+    MatrixPlacement placeOn(int[] chosen, SeedStreams seeds) {
+        int[] access = QuantileFunctions.accessMicros(
+                accessMicros, QuantileFunctions.ACCESS_SPREAD, chosen.length, seeds.random("latency"));
+        List<String> allNotes = new ArrayList<>(notes);
+        allNotes.addAll(rows.notes(chosen, false));
+        return new MatrixPlacement(series, chosen, access, Nodes.NONE, List.copyOf(allNotes));
     }
 
     private int @Nullable [] access(int peers, SplitMix64 random) {

@@ -122,7 +122,7 @@ final class MatrixPlacement implements Placement, Proximity.Indexed, Nodes.Sourc
             return core;
         }
         if (rows[from] == rows[to]) {
-            // Two peers can be placed on the same row only if there is a single matrix and not a time series.
+            // The delay within a node is that of the first matrix at all times.
             core = series.matrices().get(0).diagonal(rows[from]);
         }
         return core == PathAlgebra.NO_LINK

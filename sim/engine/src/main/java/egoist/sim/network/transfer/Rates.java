@@ -59,7 +59,7 @@ public record Rates(double mbps, Map<String, Double> named) {
         if (named.isEmpty()) {
             return mbps;
         }
-        Double own = named.get(place.name());
+        Double own = named.getOrDefault(place.name(), named.get(place.site()));
         return own == null ? named.getOrDefault(place.region(), mbps) : own;
     }
 }

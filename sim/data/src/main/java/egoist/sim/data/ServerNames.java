@@ -1,8 +1,5 @@
-package egoist.sim.data.format;
+package egoist.sim.data;
 
-import egoist.sim.data.DataFile;
-import egoist.sim.data.PairValues;
-import egoist.sim.data.Table;
 import egoist.sim.input.Node;
 import egoist.sim.input.ReadSummary;
 import java.nio.file.Path;
@@ -16,7 +13,7 @@ import java.util.Set;
  * {@code pings-...csv}, identifies servers only by number. This class reads the file {@code servers-...csv} in the same
  * folder, which has the columns {@code id}, {@code name}, {@code latitude} and {@code longitude}.
  */
-final class ServerNames {
+public final class ServerNames {
     private static final ServerNames NONE = new ServerNames("", Map.of());
 
     private final String file;
@@ -31,7 +28,7 @@ final class ServerNames {
      * Reads the server names and locations that accompany a measurement file with {@code pings} in its name. The
      * result is empty if there is no accompanying file of servers.
      */
-    static ServerNames beside(DataFile pings) {
+    public static ServerNames beside(DataFile pings) {
         String name = pings.name();
         int at = name.indexOf("pings");
         Path folder = pings.path().toAbsolutePath().getParent();
@@ -71,12 +68,12 @@ final class ServerNames {
         return Math.abs(degrees) <= most ? degrees : Double.NaN;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return servers.isEmpty();
     }
 
     /** Returns where the names came from, as in {@link ReadSummary#names}. */
-    String file() {
+    public String file() {
         return file;
     }
 
@@ -84,7 +81,7 @@ final class ServerNames {
      * Adds the node that has this id in the measurement file to {@code pairs}, and returns the node's index there. The
      * node gets its name and location from the file of servers; if that file does not list the id, the id is the name.
      */
-    int node(PairValues pairs, String id) {
+    public int node(PairValues pairs, String id) {
         Node server = servers.get(id);
         return server == null ? pairs.node(id) : pairs.node(server.name(), server.latitude(), server.longitude());
     }
