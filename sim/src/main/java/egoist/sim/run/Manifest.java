@@ -21,6 +21,7 @@ import egoist.sim.report.results.MessageAdvice;
 import egoist.sim.report.results.ObservationTable;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.RunPeriod;
+import egoist.sim.report.results.ShareBasis;
 import egoist.sim.report.results.StoredFailures;
 import egoist.sim.report.text.PolicyNotes;
 import egoist.sim.report.whatif.NoVerdict;
@@ -335,6 +336,7 @@ public final class Manifest {
         if (sweep.scenarios().values().stream().anyMatch(PolicyNotes::weighted)) {
             document.put("weighted_peers", true);
         }
+        ShareBasis.record(sweep.scenarios().values(), document);
         String json = JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
         Path temporary = directory.resolve(FILE + ".tmp");
         AtomicFiles.replace(directory.resolve(FILE), temporary, () -> Files.writeString(temporary, json));

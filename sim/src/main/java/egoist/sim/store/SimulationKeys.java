@@ -50,7 +50,8 @@ public final class SimulationKeys {
      * hashed only if they are given.
      */
     private static final Pattern ONLY_IF_GIVEN =
-            Pattern.compile("(.*\\.)?churn\\.(periods|time|state|online|offline|ignored|unit)|start\\.model");
+            Pattern.compile("(.*\\.)?churn\\.(periods|time|state|online|offline|ignored|unit)|start\\.model"
+                    + "|applications.*\\.without");
 
     private static final Pattern PARAMETER = Pattern.compile("(.*(?:policy|churn|latency)\\.)[^.]+");
 

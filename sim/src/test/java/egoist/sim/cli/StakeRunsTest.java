@@ -160,7 +160,7 @@ class StakeRunsTest {
     @Test
     void resultsNameTheWeightingAndIgnoreItsScale() throws IOException {
         assertTrue(run().expect(0).out().contains("90 % of the total weight"));
-        assertTrue(Files.readString(folder.resolve("out/report.html")).contains("share of weighted peers reached"));
+        assertTrue(Files.readString(folder.resolve("out/report.html")).contains("share of stake reached"));
         List<Map<String, String>> large = table("measures.csv");
         stakes("e-9");
         run().expect(0);

@@ -124,6 +124,29 @@ public record ApplicationContext(
         return new ApplicationContextBuilder().from(this).silent(peers).build();
     }
 
+    /**
+     * Returns a copy in which some peers have failed, and no peer has replaced its links to them. A running simulation still
+     * has those links, so the failed peers are also silent.
+     */
+    public ApplicationContext without(BitSet failed) {
+        Overlay rest = overlay.withoutLinks(peers());
+        for (int from = failed.nextClearBit(0); from < peers(); from = failed.nextClearBit(from + 1)) {
+            for (int link = overlay.first(from); link < overlay.first(from) + overlay.degree(from); link++) {
+                if (!failed.get(overlay.targets()[link])) {
+                    rest.add(from, overlay.targets()[link], overlay.costs()[link]);
+                }
+            }
+        }
+        BitSet quiet = (BitSet) silent.clone();
+        quiet.or(failed);
+        return new ApplicationContextBuilder()
+                .from(this)
+                .overlay(rest)
+                .present(IntStream.of(present).filter(peer -> !failed.get(peer)).toArray())
+                .silent(quiet)
+                .build();
+    }
+
     /** Returns a copy with the given weight of each peer. */
     public ApplicationContext withStakes(double[] byPeer) {
         return new ApplicationContextBuilder().from(this).stakes(byPeer).build();

@@ -18,6 +18,7 @@ import egoist.sim.group.Group;
 import egoist.sim.messages.MessageLoad;
 import egoist.sim.network.NetworkModels;
 import egoist.sim.network.NodePreference;
+import egoist.sim.network.PeerWeights;
 import egoist.sim.network.Place;
 import egoist.sim.network.Placement;
 import egoist.sim.network.model.Stakes;
@@ -107,6 +108,10 @@ final class DataCoverageChecks {
         for (int i = 0; i < scenario.applications().size(); i++) {
             if (scenario.applications().get(i) instanceof Propagation propagation) {
                 int application = i;
+                if (!propagation.without().isEmpty()) {
+                    group(Propagation.WITHOUT, propagation.without(), section, i, problems);
+                    survivors(propagation.without(), section.item("applications", i), problems);
+                }
                 propagation
                         .sending()
                         .places()
@@ -119,7 +124,7 @@ final class DataCoverageChecks {
                                         .child(key),
                                 problems));
             } else if (scenario.applications().get(i) instanceof Eclipse eclipse) {
-                attackers(eclipse.group(), section, i, problems);
+                group(Eclipse.GROUP, eclipse.group(), section, i, problems);
             }
         }
         if (scenario.publishes()) {
@@ -185,8 +190,26 @@ final class DataCoverageChecks {
         }
     }
 
-    /** Checks that the group which an application measures exists. */
-    private void attackers(String group, Section section, int application, List<Problem> problems) {
+    /** Checks that some peer with a weight is left to publish a message if a group fails. */
+    private void survivors(String failed, Section application, List<Problem> problems) {
+        check(application, Propagation.WITHOUT, problems, network -> {
+            if (!problems.isEmpty()) {
+                return;
+            }
+            double[] stakes = scenario.preference() instanceof Stakes given
+                    ? PeerWeights.byPeer(given.placed(network.resolver(), network.seeds))
+                    : new double[0];
+            if (followers(network, group -> !group.name().equals(failed))
+                    .filter(rest -> rest.stream().noneMatch(peer -> stakes.length == 0 || stakes[peer] > 0))
+                    .isPresent()) {
+                throw new RefusalException("without the group '" + failed + "', no "
+                        + (stakes.length == 0 ? "peer" : "stake") + " is left");
+            }
+        });
+    }
+
+    /** Checks that the group which a key of an application names exists. */
+    private void group(String key, String group, Section section, int application, List<Problem> problems) {
         List<String> names = scenario.groups().names();
         if (!names.contains(group)) {
             List<String> help = new ArrayList<>();
@@ -195,16 +218,12 @@ final class DataCoverageChecks {
             Section item = section.item("applications", application);
             String[] lines = help.toArray(String[]::new);
             problems.add(
-                    item.origin(Eclipse.GROUP).isDefault()
+                    item.origin(key).isDefault()
                             ? item.blockProblem(
                                     ScenarioCodes.BAD_GROUP,
                                     "eclipse needs a group '" + group + "', or the name of another in 'group'",
                                     lines)
-                            : item.problem(
-                                    ScenarioCodes.BAD_GROUP,
-                                    Eclipse.GROUP,
-                                    "there is no group '" + group + "'",
-                                    lines));
+                            : item.problem(ScenarioCodes.BAD_GROUP, key, "there is no group '" + group + "'", lines));
         }
     }
 

@@ -62,7 +62,8 @@ public final class GroupTimes {
     public record Times(double p50Millis, double p90Millis) {}
 
     /** Floods messages from the peers of each group. */
-    public GroupTimes(Propagation propagation, ApplicationContext context) {
+    public GroupTimes(Propagation propagation, ApplicationContext whole) {
+        ApplicationContext context = propagation.remaining(whole);
         this.shares = ReportedShares.union(USUAL_SHARES, propagation.quantiles());
         this.groups = context.groups();
         this.present = context.present();

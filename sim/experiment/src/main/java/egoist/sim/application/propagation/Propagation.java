@@ -57,6 +57,7 @@ import org.jspecify.annotations.Nullable;
  * @param downlinks download bandwidths by location
  * @param slowStart whether connections start with TCP's initial window
  * @param rule the forwarding rule; null to forward as {@code relaying} says
+ * @param without the group whose peers have failed; empty if none has
  */
 @Value.Builder
 public record Propagation(
@@ -68,8 +69,12 @@ public record Propagation(
         List<Double> quantiles,
         Rates downlinks,
         boolean slowStart,
-        @Nullable ForwardingRule rule)
+        @Nullable ForwardingRule rule,
+        String without)
         implements Application {
+
+    /** The name of the parameter that lets a group fail. */
+    public static final String WITHOUT = "without";
     /** The parameters that a scenario can set for this application. */
     public static final List<Parameter> PARAMETERS = Stream.of(
                     List.of(
@@ -104,7 +109,11 @@ public record Propagation(
                             Parameter.text(
                                     "quantiles",
                                     "",
-                                    "shares of the peers whose times are reported besides 50, 90, 95 and 99 %, like \"33.3%, 67%\"")))
+                                    "shares of the peers whose times are reported besides 50, 90, 95 and 99 %, like \"33.3%, 67%\""),
+                            Parameter.text(
+                                    WITHOUT,
+                                    "",
+                                    "a group that has just failed, before any peer replaces a link; shares refer to the remaining peers")))
             .flatMap(List::stream)
             .toList();
 
@@ -145,7 +154,8 @@ public record Propagation(
                 ReportedShares.parse(parameters.text("quantiles")),
                 sending.downlinks(),
                 sending.slowStart(),
-                null);
+                null,
+                parameters.text(WITHOUT).strip());
     }
 
     /**
@@ -195,8 +205,14 @@ public record Propagation(
         return (int) Math.round(kbytes * 1000);
     }
 
+    /** Returns the overlay over which the messages spread. */
+    ApplicationContext remaining(ApplicationContext whole) {
+        return without.isEmpty() ? whole : whole.without(whole.groups().peers(without));
+    }
+
     @Override
-    public List<Measured> measure(ApplicationContext context) {
+    public List<Measured> measure(ApplicationContext whole) {
+        ApplicationContext context = remaining(whole);
         int[] present = context.present();
         double[] weights = weights(context);
         int[] senders = Arrays.stream(present).filter(peer -> weights[peer] > 0).toArray();

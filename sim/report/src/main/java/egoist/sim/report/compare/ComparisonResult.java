@@ -1,7 +1,9 @@
 package egoist.sim.report.compare;
 
+import egoist.sim.measure.MeasureLabels;
 import egoist.sim.measure.RecoveryMeasures;
 import egoist.sim.report.Interval;
+import egoist.sim.report.SeedValues;
 import egoist.sim.report.Treatment;
 import egoist.sim.report.results.Trend;
 import egoist.sim.result.ComparisonSettings;
@@ -311,6 +313,18 @@ public record ComparisonResult(
     /** Returns whether the outcome is the cost of the paths that exist, which a cost without a penalty is too. */
     public boolean ranksPaths() {
         return outcome().title().equals(ResultColumn.PATH_COST.title());
+    }
+
+    /**
+     * Returns whether an entry lacks its time because a message never reached that share of the receivers. Only a simulation
+     * that has spread messages has a share delivered.
+     */
+    public boolean isNever(Entry entry) {
+        SeedValues times = entry.candidate().values();
+        return MeasureLabels.plain(outcome().name()).matches("(propagation|reception)-(p[0-9.]+|time)-ms(:.*)?")
+                && entry.candidate().of(ExtraColumns.DELIVERED).seeds().stream()
+                        .anyMatch(seed -> Double.isNaN(times.at(seed))
+                                && entry.candidate().of(ExtraColumns.DELIVERED).at(seed) < 100);
     }
 
     boolean ranksByRecovery() {

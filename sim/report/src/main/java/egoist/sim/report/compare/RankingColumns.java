@@ -90,10 +90,12 @@ final class RankingColumns {
         double[] means =
                 result.entries().mapToDouble(entry -> entry.mean().mean()).toArray();
         NumberStyle style = NumberStyle.of(units.contains("") ? 4 : 3, means).separating(means);
-        return entry -> (entry.candidate().cutOff() && entry.mean().count() > 0
-                        ? "over " + style.text(entry.mean().mean())
-                        : style.text(entry.mean().mean(), entry.mean().halfWidth()))
-                + (units.size() > 1 ? " " + unit(entry) : "");
+        return entry -> result.isNever(entry)
+                ? "never"
+                : (entry.candidate().cutOff() && entry.mean().count() > 0
+                                ? "over " + style.text(entry.mean().mean())
+                                : style.text(entry.mean().mean(), entry.mean().halfWidth()))
+                        + (units.size() > 1 ? " " + unit(entry) : "");
     }
 
     /** The change of a lower bound is a lower bound too, which has no interval. */

@@ -42,6 +42,10 @@ public record RankingText(ComparisonResult comparisonResult) {
                                         entry.treatment().point().values().containsKey(ComparisonSettings.GROUP))
                 ? comparisonResult.outcome().title()
                 : Outcomes.titleForGroups(comparisonResult.outcome());
+        title = comparisonResult
+                .facts()
+                .shares()
+                .titled(title, comparisonResult.outcome().name());
         boolean penalty =
                 comparisonResult.entries().anyMatch(entry -> entry.candidate().mean(ExtraColumns.NO_PATH) > 0);
         return (Treatment.widerIsBetter(metric)

@@ -36,6 +36,7 @@ record ValueNotes(ComparisonResult result) {
                         unsettled(),
                         smallPenalty(),
                         incomplete(),
+                        never(),
                         unclearShortfall(),
                         failingShortfall(),
                         excused(),
@@ -133,10 +134,19 @@ record ValueNotes(ComparisonResult result) {
         String start = "the ranking leaves out ";
         return note(
                         NoteKind.UNRANKED,
-                        entry -> entry.verdict() == Verdict.INCOMPLETE,
+                        entry -> entry.verdict() == Verdict.INCOMPLETE && !result.isNever(entry),
                         start,
                         ", because some seeds have no value")
                 .map(note -> note.advising("run any missing simulations, or compare by a measure that all seeds have"));
+    }
+
+    private Optional<Note> never() {
+        return note(
+                        NoteKind.UNRANKED,
+                        result::isNever,
+                        "some message never reaches this share with ",
+                        ", which therefore ranks last")
+                .map(note -> note.advising("for the share that is reached, compare by propagation-reached"));
     }
 
     private Optional<Note> unclearShortfall() {

@@ -5,6 +5,7 @@ import egoist.sim.report.Summary;
 import egoist.sim.report.results.ObservationTable;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows.MeasureMean;
+import egoist.sim.report.results.ShareBasis;
 import egoist.sim.result.OwnOutcome;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ record ApplicationFigures(
         String label, PropagationFigures messages, PropagationFigures propagation, GraphFigures graph) {
     /** Returns the charts of each label of a run. */
     static List<ApplicationFigures> of(ResultFolder folder) {
-        boolean weighted = folder.manifest().path("weighted_peers").asBoolean(false);
+        ShareBasis basis = ShareBasis.in(folder.manifest());
         ObservationTable seeds = ObservationTable.of(folder, false);
         List<ApplicationFigures> all = new ArrayList<>();
         Set<String> ofUser = OwnOutcome.in(folder.manifest()).keySet();
@@ -41,8 +42,8 @@ record ApplicationFigures(
                     .toList();
             all.add(new ApplicationFigures(
                     label,
-                    new PropagationFigures(PropagationFigures.Kind.MESSAGES, means, weighted),
-                    new PropagationFigures(PropagationFigures.Kind.APPLICATION, means, weighted),
+                    new PropagationFigures(PropagationFigures.Kind.MESSAGES, means, basis.whole()),
+                    new PropagationFigures(PropagationFigures.Kind.APPLICATION, means, basis.ofPropagation(label)),
                     new GraphFigures(means)));
         });
         return all;

@@ -69,10 +69,10 @@ final class PropagationFigures {
         return Arrays.stream(Kind.values()).anyMatch(kind -> kind.prefix.equals(id));
     }
 
-    PropagationFigures(Kind kind, List<MeasureMean> all, boolean weighted) {
+    PropagationFigures(Kind kind, List<MeasureMean> all, String whole) {
         Pattern quantile = Pattern.compile(kind.prefix + "-p([0-9.]+)-ms");
         this.kind = kind;
-        this.whole = weighted ? "weighted peers" : "peers";
+        this.whole = whole;
         this.means = Figures.groups(
                 all.stream()
                         .filter(mean -> mean.measure().startsWith(kind.prefix + "-"))

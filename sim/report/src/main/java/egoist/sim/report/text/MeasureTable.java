@@ -39,16 +39,24 @@ public final class MeasureTable {
         return row.measure().endsWith(DeliveryLog.LOST) && !row.at().contains(":");
     }
 
+    /** Returns whether a row is the time until a share that, in every seed, some message did not reach. */
+    private static boolean isNever(MeasureSummary.Row row) {
+        return row.value().count() == 0 && row.measure().matches("(.*/)?propagation-p[0-9.]+-ms");
+    }
+
     /** Returns the table for a terminal of the given width. */
     public static String of(List<MeasureSummary.Row> rows, int columns) {
         List<MeasureSummary.Row> shown = rows.stream()
                 .filter(row -> (row.at().isEmpty()
                                 || WITH_VARIANTS.stream().anyMatch(row.measure()::endsWith)
                                 || isLostShareOfShownTime(row))
-                        && row.value().count() > 0)
+                        && (row.value().count() > 0 || isNever(row)))
                 .toList();
         Map<String, Double> greatest = new HashMap<>();
-        shown.forEach(row -> greatest.merge(row.measure(), Math.abs(row.value().mean()), Math::max));
+        shown.stream()
+                .filter(row -> !isNever(row))
+                .forEach(row ->
+                        greatest.merge(row.measure(), Math.abs(row.value().mean()), Math::max));
         if (shown.isEmpty()) {
             return "";
         }
@@ -95,6 +103,9 @@ public final class MeasureTable {
     }
 
     private static String cell(MeasureSummary.Row row, NumberStyle style, boolean cutOff) {
+        if (isNever(row)) {
+            return "never";
+        }
         Interval value = row.value();
         return (cutOff ? "over " + style.text(value.mean()) : style.text(value.mean(), value.halfWidth()))
                 + (value.count() < row.seeds() ? " (" + value.count() + " of " + row.seeds() + " seeds)" : "");

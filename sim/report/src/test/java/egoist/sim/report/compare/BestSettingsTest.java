@@ -6,6 +6,7 @@ import egoist.sim.Effort;
 import egoist.sim.report.SeedValues;
 import egoist.sim.report.Treatment;
 import egoist.sim.report.results.MessageAdvice;
+import egoist.sim.report.results.ShareBasis;
 import egoist.sim.result.ComparisonSettings;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.sweep.Point;
@@ -43,7 +44,7 @@ class BestSettingsTest {
                 judge,
                 true,
                 false,
-                new StudyFacts(List.of(choices), Optional.empty()));
+                new StudyFacts(List.of(choices), Optional.empty(), ShareBasis.PEERS));
     }
 
     private static Treatment at(String policy, String metric, int k, int eps) {
