@@ -109,6 +109,12 @@ final class Violations {
             } else if (kind == Parameter.Kind.DURATION && written.value() instanceof Number) {
                 String unit = String.valueOf(scalar.parameter().defaultValue()).endsWith("ms") ? "ms" : "s";
                 help.add("add a unit: us, ms, s, m, h or d, as in " + text + unit);
+            } else if (kind == Parameter.Kind.CHOICE
+                    && written.value() instanceof Number
+                    && path.parent().isRoot()) {
+                format.keysFor(path.toString()).stream()
+                        .filter(other -> !other.equals(path) && other.parent().isRoot())
+                        .forEach(other -> help.add("for a number, you may mean '" + other + "'"));
             }
         }
         sweepHelp(value, path, shape).ifPresent(help::add);

@@ -7,6 +7,7 @@ import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -145,8 +146,10 @@ public final class Deliveries {
         FloodedBlocks floods = all.floods();
         if (floods != null) {
             int[] scored = floods.scoredBy(problem.self(), blocks);
+            IntUnaryOperator lastHops = peer ->
+                    floods.pulled() ? problem.overlay().cost(problem.self(), peer) : lastHop(problem, peer, oneWay);
             IntFunction<long[]> times =
-                    peer -> forwarded(problem.algebra(), floods.costs()[peer], scored, lastHop(problem, peer, oneWay));
+                    peer -> forwarded(problem.algebra(), floods.costs()[peer], scored, lastHops.applyAsInt(peer));
             return known(partners, own.length, scored.length, times);
         }
         WiringProblem lasting = copied ? problem.withCosts(problem.overlay().copy(), problem.linkCosts()) : problem;

@@ -8,8 +8,9 @@ import egoist.protocol.metric.PathAlgebra;
  *
  * @param sources the peer that published each block
  * @param costs for each peer and block, the cost of the best path from the source, or {@link PathAlgebra#NO_LINK}
+ * @param pulled whether the blocks flow against the direction of the overlay's links, to the peers that chose them
  */
-public record FloodedBlocks(int[] sources, int[][] costs) {
+public record FloodedBlocks(int[] sources, int[][] costs, boolean pulled) {
     /**
      * Returns the indexes of {@code count} blocks for a peer to score. A peer learns nothing from a block that it has
      * published, so the next block of another peer takes that place, if there is one.

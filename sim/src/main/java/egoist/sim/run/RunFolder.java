@@ -100,7 +100,8 @@ public final class RunFolder implements AutoCloseable {
         this.keys = keys;
         this.manifest = manifest;
         this.store = store;
-        this.files = new ResultFiles(directory, axes, ResultColumn.ALL, grouped, EstimatedShares.in(sweep.notes()));
+        this.files = new ResultFiles(
+                directory, axes, ResultColumn.ALL, grouped, EstimatedShares.in(sweep.notes()), sweep.pulling());
     }
 
     /**
@@ -343,7 +344,8 @@ public final class RunFolder implements AutoCloseable {
     ExperimentRunner.Listener begin(IntConsumer done, Consumer<SimulationResult> onFinish, Runnable onFailure)
             throws IOException {
         files.close();
-        files = new ResultFiles(directory, axes, ResultColumn.ALL, grouped, EstimatedShares.in(sweep.notes()));
+        files = new ResultFiles(
+                directory, axes, ResultColumn.ALL, grouped, EstimatedShares.in(sweep.notes()), sweep.pulling());
         raw.delete();
         Files.deleteIfExists(directory.resolve(RankingFile.NAME));
         own = new OwnResults();

@@ -51,7 +51,7 @@ public final class SimulationKeys {
      */
     private static final Pattern ONLY_IF_GIVEN =
             Pattern.compile("(.*\\.)?churn\\.(periods|time|state|online|offline|ignored|unit)|start\\.model"
-                    + "|applications.*\\.without");
+                    + "|links|applications.*\\.without");
 
     private static final Pattern PARAMETER = Pattern.compile("(.*(?:policy|churn|latency)\\.)[^.]+");
 

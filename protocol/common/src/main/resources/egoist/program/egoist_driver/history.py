@@ -123,6 +123,7 @@ class History:
         self.end: float = described["end"]
         self.times: tuple[float, ...] = tuple(described["times"])
         self.seed: int = described["seed"]
+        self.pulls: bool = described["pulls"]
         self.peers = tuple(Peer(number, *row) for number, row in enumerate(described["peers"]))
         self.events = self._events = Events(described["file"])
         self._ask = ask
@@ -158,7 +159,8 @@ class History:
         found: dict[int, set[int]] = {peer: set() for peer in self.online(time)}
         for peer, other in (*self._links, *self._back_links(time)):
             if peer in found and other in found:
-                found[peer].add(other)
+                sender, receiver = (other, peer) if self.pulls else (peer, other)
+                found[sender].add(receiver)
         return {peer: sorted(others) for peer, others in found.items()}
 
     def _back_links(self, time: float) -> list[tuple[int, int]]:

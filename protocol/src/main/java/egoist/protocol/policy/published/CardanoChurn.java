@@ -23,8 +23,10 @@ import java.util.stream.IntStream;
  * @param churn the share of the links that are replaced at each periodic choice of links, rounded down but at least one
  * @param blocks the number of blocks between two such choices
  * @param weighted whether the peers that publish blocks are drawn by their weights instead of uniformly
+ * @param linkUse one way for pull links, over which blocks flow only to the peer that chose them
  */
-public record CardanoChurn(double churn, int blocks, boolean weighted) implements PolicyHooks, PolicyHints {
+public record CardanoChurn(double churn, int blocks, boolean weighted, LinkUse linkUse)
+        implements PolicyHooks, PolicyHints {
     /** Keeps a product such as 0.29 * 100 from being rounded down to 28. */
     private static final double ROUNDING = 1e-9;
 
@@ -32,7 +34,7 @@ public record CardanoChurn(double churn, int blocks, boolean weighted) implement
     public Wiring choose(WiringProblem given) {
         WiringProblem problem = given.forLinks(linkUse());
         int[] hot = problem.linkableNeighbours();
-        Neighbours next = new Neighbours(problem);
+        Neighbours next = new Neighbours(problem, linkUse);
         if (hot.length < problem.degree()) {
             return next.add(hot).fill().wiring();
         }
@@ -59,7 +61,12 @@ public record CardanoChurn(double churn, int blocks, boolean weighted) implement
 
     @Override
     public WiringPolicy withWeightedSources() {
-        return new CardanoChurn(churn, blocks, true);
+        return new CardanoChurn(churn, blocks, true, linkUse);
+    }
+
+    /** Returns this policy for pull links, as the original has them. */
+    public CardanoChurn pulling() {
+        return new CardanoChurn(churn, blocks, weighted, LinkUse.ONE_WAY);
     }
 
     @Override
@@ -70,11 +77,6 @@ public record CardanoChurn(double churn, int blocks, boolean weighted) implement
     @Override
     public Reads reads(int degree) {
         return Reads.of(Input.IN_LINKS).with(Input.FIRSTS, blocks);
-    }
-
-    @Override
-    public LinkUse linkUse() {
-        return LinkUse.BOTH_WAYS;
     }
 
     @Override

@@ -3,6 +3,7 @@ package egoist.protocol.policy.published;
 import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.KClosest;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
@@ -27,9 +28,14 @@ final class Neighbours {
     private int count;
 
     Neighbours(WiringProblem problem) {
+        this(problem, WiringPolicy.LinkUse.BOTH_WAYS);
+    }
+
+    /** With one-way links, a link back to a peer is as useful as any other. */
+    Neighbours(WiringProblem problem, WiringPolicy.LinkUse use) {
         this.problem = problem;
         this.random = new SplitMix64(problem.seed());
-        this.linksHere = problem.observed()::linksHere;
+        this.linksHere = use == WiringPolicy.LinkUse.BOTH_WAYS ? problem.observed()::linksHere : peer -> false;
         this.picked = new int[problem.degree()];
     }
 

@@ -52,7 +52,10 @@ public final class PublishedPolicies {
                                 Parameter.number(
                                         "churn", 0.2, 0, 1, "share of the links replaced in each epoch, at least one"),
                                 Parameter.integer("blocks", 180, 1, 10_000, "blocks flooded in an epoch")),
-                        p -> judged(new CardanoChurn(p.number("churn"), p.integer("blocks"), false), p));
+                        p -> judged(
+                                new CardanoChurn(
+                                        p.number("churn"), p.integer("blocks"), false, WiringPolicy.LinkUse.BOTH_WAYS),
+                                p));
     }
 
     private static Registry<WiringPolicy> addShaping(Registry<WiringPolicy> registry) {

@@ -10,6 +10,7 @@ import egoist.protocol.policy.PolicyHooks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.runtime.CountedHops;
 import egoist.protocol.policy.runtime.PolicyInputs;
+import egoist.sim.measure.CostTable;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -38,12 +39,8 @@ final class GameFloods {
 
     /** @param weights for each peer, the weight that it gives to each destination; null if all weights are equal */
     GameFloods(
-            WiringPolicy policy,
-            int[] degrees,
-            int[] members,
-            PathAlgebra algebra,
-            int @Nullable [] @Nullable [] weights) {
-        this.algebra = algebra;
+            WiringPolicy policy, int[] degrees, int[] members, CostTable costs, int @Nullable [] @Nullable [] weights) {
+        this.algebra = costs.algebra();
         this.members = members;
         this.kinds = new Kind[PolicyInputs.observesDeliveries(policy) ? members.length : 0];
         Map<Kind, Integer> mostBlocks = new HashMap<>();
@@ -57,7 +54,7 @@ final class GameFloods {
             }
         }
         mostBlocks.forEach((kind, blocks) ->
-                floods.put(kind, new FloodedBlocks(new int[blocks], new int[members.length][blocks])));
+                floods.put(kind, new FloodedBlocks(new int[blocks], new int[members.length][blocks], costs.pulls())));
         this.stakes = weights != null && floods.keySet().stream().anyMatch(Kind::weighted) ? stakes(weights) : null;
     }
 
@@ -88,7 +85,7 @@ final class GameFloods {
             Overlay hops = kind.hopMicros == 0
                     ? links.delivering()
                     : links.delivering().copy(cost -> CountedHops.longer(cost, kind.hopMicros), new Overlay(0, 1));
-            if (!search(hops, each.getValue(), stopped)) {
+            if (!search(each.getValue().pulled() ? hops.reversed() : hops, each.getValue(), stopped)) {
                 return false;
             }
         }

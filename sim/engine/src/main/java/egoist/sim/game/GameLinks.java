@@ -165,7 +165,12 @@ final class GameLinks {
     Overlay delivering() {
         return claims.honest()
                 ? overlay()
-                : DeliveryCosts.of(overlay, network.algebra(), overlay::cost, claims::relays);
+                : DeliveryCosts.of(overlay, network.algebra(), overlay::cost, claims::relays, network.pulls());
+    }
+
+    /** Returns the true link costs. */
+    CostTable costs() {
+        return network;
     }
 
     /** Returns whether the network has a direct path from one peer to another. */

@@ -105,7 +105,7 @@ final class GameProblems {
         Arrays.fill(memories, Memory.NONE);
         this.inLinks = GameInLinks.of(policy, degrees, links.wirings(), seen);
         this.landmarks = new GameLandmarks(policy, degrees, members, links, seen, seeds);
-        this.floods = new GameFloods(policy, degrees, members, seen.algebra(), weights);
+        this.floods = new GameFloods(policy, degrees, members, links.costs(), weights);
     }
 
     /** Returns the ids of all peers. It is always the same array, so that it can be recognised by identity. */

@@ -88,7 +88,12 @@ public interface History {
     /** Returns, for each online peer, the online peers to which it can send. The far end of a two-way link sends while it holds the link. */
     SortedMap<Integer, List<Integer>> neighbours(double time);
 
-    /** Returns the true cost of a direct link in the unit of the results, such as ms; NaN if there can be no such link. */
+    /** Returns whether a link carries data to the peer that chose it, as with {@code links: pull}. */
+    default boolean pulls() {
+        return false;
+    }
+
+    /** Returns the true cost of sending over a direct link in the unit of the results, such as ms; NaN if there can be no such link. */
     double cost(int from, int to, double time);
 
     /** Returns the numbers that policies have recorded under a name, in order. Each iteration reads them from the disk again. */

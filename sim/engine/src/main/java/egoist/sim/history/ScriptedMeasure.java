@@ -28,6 +28,7 @@ public record ScriptedMeasure(MeasureScript script) implements Measure {
         stored.recordsFile().ifPresent(file -> request.put("records_file", file.toString()));
         request.put("warmup", history.warmup())
                 .put("end", history.end())
+                .put("pulls", history.pulls())
                 .put("seed", history.seed() & MeasureScript.EXACT_BITS);
         DoubleStream.of(history.times()).forEach(request.putArray("times")::add);
         ArrayNode peers = request.putArray("peers");

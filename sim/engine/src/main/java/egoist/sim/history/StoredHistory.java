@@ -43,6 +43,7 @@ public final class StoredHistory implements History, AutoCloseable {
     private final Timing timing;
     private final Supplier<CostTable> costs;
     private final long seed;
+    private final boolean pulls;
     private final Set<BufferedReader> readers = new HashSet<>();
 
     /** The replay of {@link HistoryWriter#BACK_FILE}; null if there is none, so that both ends of a link count as agreeing. */
@@ -77,15 +78,23 @@ public final class StoredHistory implements History, AutoCloseable {
     public record Timing(long warmupMicros, long endMicros, long sampleMicros, boolean inSteps) {}
 
     /** Opens the history in a folder. The costs are requested only if a measure reads them. */
-    public StoredHistory(Path folder, List<Peer> peers, Timing timing, Supplier<CostTable> costs, long seed) {
-        this(folder, HistoryWriter.FILE, peers, timing, costs, seed);
+    public StoredHistory(
+            Path folder, List<Peer> peers, Timing timing, Supplier<CostTable> costs, long seed, boolean pulls) {
+        this(folder, HistoryWriter.FILE, peers, timing, costs, seed, pulls);
     }
 
     private StoredHistory(
-            Path folder, String name, List<Peer> peers, Timing timing, Supplier<CostTable> costs, long seed) {
+            Path folder,
+            String name,
+            List<Peer> peers,
+            Timing timing,
+            Supplier<CostTable> costs,
+            long seed,
+            boolean pulls) {
+        this.pulls = pulls;
         this.file = folder.resolve(name).toAbsolutePath();
         this.backLinks = name.equals(HistoryWriter.FILE) && Files.exists(folder.resolve(HistoryWriter.BACK_FILE))
-                ? new StoredHistory(folder, HistoryWriter.BACK_FILE, peers, timing, costs, seed)
+                ? new StoredHistory(folder, HistoryWriter.BACK_FILE, peers, timing, costs, seed, pulls)
                 : null;
         this.peers = List.copyOf(peers);
         this.joined = new double[peers.size()];
@@ -127,6 +136,11 @@ public final class StoredHistory implements History, AutoCloseable {
     @Override
     public long seed() {
         return seed;
+    }
+
+    @Override
+    public boolean pulls() {
+        return pulls;
     }
 
     @Override
@@ -197,9 +211,10 @@ public final class StoredHistory implements History, AutoCloseable {
         Set<Link> directions = new TreeSet<>(links);
         directions.addAll(backLinks == null ? reversedTwoWayLinks() : backLinks.links(time));
         for (Link link : directions) {
-            List<Integer> others = neighbours.get(link.peer());
-            if (others != null && online.get(link.other())) {
-                others.add(link.other());
+            int receiver = pulls ? link.peer() : link.other();
+            List<Integer> others = neighbours.get(pulls ? link.other() : link.peer());
+            if (others != null && online.get(receiver)) {
+                others.add(receiver);
             }
         }
         return neighbours;
@@ -221,7 +236,7 @@ public final class StoredHistory implements History, AutoCloseable {
         long micros = Math.round(checked(time) * 1e6);
         // In mode game, a sample shows the costs of the epoch that has just ended.
         long at = timing.inSteps ? Math.max(0, micros - 1) / timing.sampleMicros * timing.sampleMicros : micros;
-        int cost = from == to ? 0 : table().cost(from, to, at);
+        int cost = from == to ? 0 : table().cost(pulls ? to : from, pulls ? from : to, at);
         return cost == PathAlgebra.NO_LINK ? Double.NaN : cost / 1000.0;
     }
 

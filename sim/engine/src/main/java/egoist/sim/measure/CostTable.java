@@ -3,6 +3,7 @@ package egoist.sim.measure;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.sim.network.LinkCosts;
 import egoist.sim.network.Proximity;
+import egoist.sim.network.ReversedCosts;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,11 @@ public final class CostTable {
 
     public PathAlgebra algebra() {
         return algebra;
+    }
+
+    /** Returns whether these are the costs of {@linkplain ReversedCosts pull links}. */
+    public boolean pulls() {
+        return network instanceof ReversedCosts;
     }
 
     /** Returns whether costs change over time. */

@@ -25,6 +25,12 @@ public final class DeliveryCosts {
      * links that leave a peer that relays nothing are penalized.
      */
     public static Overlay of(Overlay links, PathAlgebra algebra, IntBinaryOperator truth, IntPredicate relays) {
+        return of(links, algebra, truth, relays, false);
+    }
+
+    /** @param pulls whether a link's data comes from its far end, which then is the one that may withhold it */
+    public static Overlay of(
+            Overlay links, PathAlgebra algebra, IntBinaryOperator truth, IntPredicate relays, boolean pulls) {
         Overlay real = links.withoutLinks(links.peers());
         for (int from = 0; from < links.peers(); from++) {
             int first = links.first(from);
@@ -32,7 +38,7 @@ public final class DeliveryCosts {
                 int to = links.targets()[link];
                 int cost = truth.applyAsInt(from, to);
                 if (cost != PathAlgebra.NO_LINK) {
-                    real.add(from, to, relays.test(from) ? cost : withheld(cost, algebra));
+                    real.add(from, to, relays.test(pulls ? to : from) ? cost : withheld(cost, algebra));
                 }
             }
         }

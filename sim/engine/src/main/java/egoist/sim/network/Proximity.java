@@ -64,6 +64,9 @@ public abstract class Proximity {
      */
     public abstract void search(int from, BitSet eligible, Nearest nearest);
 
+    /** Returns the index for the delays towards a peer. */
+    abstract Proximity reversed();
+
     /** Returns the numbers from 0 to {@code count - 1} in ascending order of a key. */
     private static int[] sorted(int count, IntUnaryOperator key) {
         long[] keyed = new long[count];
@@ -99,6 +102,11 @@ public abstract class Proximity {
                 starts[each + 1] += starts[each];
             }
             this.sitesByRoute = new AtomicReferenceArray<>(sites);
+        }
+
+        @Override
+        Proximity reversed() {
+            return new BySite(order.length, site, access, sitesByRoute.length(), (a, b) -> route.applyAsInt(b, a));
         }
 
         private static int[] arranged(int peers, int[] site, int[] access) {
@@ -145,6 +153,11 @@ public abstract class Proximity {
             super(sorted(peers, peer -> (int) axis[peer]));
             this.coordinates =
                     Arrays.stream(order).map(peer -> (int) axis[peer]).toArray();
+        }
+
+        @Override
+        Proximity reversed() {
+            return this;
         }
 
         @Override
@@ -197,6 +210,11 @@ public abstract class Proximity {
             BitSet others = (BitSet) eligible.clone();
             Arrays.stream(near).forEach(others::clear);
             others.stream().forEach(nearest::offer);
+        }
+
+        @Override
+        Proximity reversed() {
+            return new ByRows(new ReversedCosts(delays));
         }
 
         private int[] nearestTo(int from) {

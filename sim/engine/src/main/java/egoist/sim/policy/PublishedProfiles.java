@@ -125,7 +125,8 @@ final class PublishedProfiles {
                                 "the peer selection governor of Cardano (ouroboros-network)",
                                 Knowledge.DELIVERIES,
                                 "One churn interval of about an hour is one epoch. A peer opens k / 2 links to its hot peers, so k = 40 gives 20 "
-                                        + "of them. In the original, blocks flow only from a hot peer to the peer that chose it; here they flow both ways. "
+                                        + "of them. In the original, blocks flow only from a hot peer to the peer that chose it; here they flow both ways, "
+                                        + "unless the scenario sets `links: pull`, with which a peer opens k links. "
                                         + "The original adds the points for first headers and for first block bodies, and lets the newer of two peers with "
                                         + "equal scores stay. The model counts first arrivals and breaks ties at random. It draws new neighbours uniformly,"
                                         + " without warm or cold peers, local roots or ledger peers drawn by stake. In mode protocol, and in mode game with few peers, "

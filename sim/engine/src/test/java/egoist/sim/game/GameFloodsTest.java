@@ -15,16 +15,21 @@ import egoist.protocol.policy.PolicyHooks;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.published.CardanoChurn;
+import egoist.protocol.policy.runtime.PolicyDecorator;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.group.Claims;
 import egoist.sim.group.RotatingGroups;
 import egoist.sim.measure.CostTable;
+import egoist.sim.network.LinkCosts;
+import egoist.sim.network.ReversedCosts;
 import egoist.sim.random.SeedStreams;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
 import org.jgrapht.alg.interfaces.ShortestPathAlgorithm.SingleSourcePaths;
 import org.jgrapht.alg.shortestpath.DijkstraShortestPath;
@@ -49,7 +54,11 @@ class GameFloodsTest {
 
     /** Returns a game with random links, which leave the last peer alone. */
     private GameLinks links(WiringPolicy policy) {
-        GameLinks links = new GameLinks(network, network, OPENED, policy, Claims.HONEST, GameLinks.Layout.SORTED);
+        return links(policy, network);
+    }
+
+    private static GameLinks links(WiringPolicy policy, CostTable costs) {
+        GameLinks links = new GameLinks(costs, costs, OPENED, policy, Claims.HONEST, GameLinks.Layout.SORTED);
         SplitMix64 random = new SplitMix64(2);
         for (int peer = 0; peer < PEERS - 1; peer++) {
             int self = peer;
@@ -62,7 +71,7 @@ class GameFloodsTest {
     private GameProblems flooded(WiringPolicy policy, GameLinks links, int @Nullable [] @Nullable [] weights) {
         int[] degrees = Arrays.stream(MEMBERS).map(peer -> OPENED).toArray();
         GameProblems problems =
-                new GameProblems(policy, degrees, weights, links, network, null, 0, null, new SeedStreams(3));
+                new GameProblems(policy, degrees, weights, links, links.costs(), null, 0, null, new SeedStreams(3));
         assertTrue(problems.flood(0, () -> false));
         return problems;
     }
@@ -74,6 +83,62 @@ class GameFloodsTest {
 
     private static FloodedBlocks floods(WiringProblem problem) {
         return Objects.requireNonNull(problem.observations().floods());
+    }
+
+    /** The expected times come from a graph of who sends to whom, which shares no code with the reversed overlay. */
+    @ParameterizedTest
+    @CsvSource({"0", "50000"})
+    void aPulledBlockArrivesOnlyFromTheNeighboursThatAPeerChose(int hopMicros) {
+        IntBinaryOperator delay =
+                (from, to) -> 1_000 + (int) Long.remainderUnsigned(SplitMix64.mix(from * 1_000L + to), 100_000);
+        CostTable pulled = new CostTable(new ReversedCosts(new Asymmetric(delay)), PathAlgebra.ADDITIVE);
+        WiringPolicy policy = PolicyDecorator.mapInner(
+                policy("cardano", Map.of("blocks", 30, "validation", hopMicros + "us")),
+                inner -> ((CardanoChurn) inner).pulling());
+        GameLinks links = links(policy, pulled);
+        GameProblems problems = flooded(policy, links, null);
+        Overlay sending = new Overlay(PEERS, PEERS);
+        for (int peer : MEMBERS) {
+            IntStream.of(links.wirings()[peer].toArray())
+                    .forEach(chosen -> sending.add(chosen, peer, delay.applyAsInt(chosen, peer)));
+        }
+        int[] sources = floods(posed(problems, links, 0)).sources();
+        var expected = Arrays.stream(sources)
+                .mapToObj(source -> paths(sending, source, hopMicros))
+                .toList();
+        int delivered = 0;
+        for (int peer = 0; peer < PEERS - 1; peer++) {
+            Deliveries heard = Deliveries.of(posed(problems, links, peer), sources.length, false);
+            for (int partner = 0; partner < heard.partners().length; partner++) {
+                int sender = heard.partners()[partner];
+                for (int block = 0; block < sources.length; block++) {
+                    double time = expected.get(block).getWeight(sender) + delay.applyAsInt(sender, peer);
+                    boolean arrives = links.wirings()[peer].contains(sender) && Double.isFinite(time);
+                    if (sources[block] != peer) {
+                        assertEquals(arrives ? (long) time : Deliveries.NEVER, heard.arrival(partner, block));
+                        delivered += arrives ? 1 : 0;
+                    }
+                }
+            }
+        }
+        assertTrue(delivered > PEERS * sources.length, delivered + " deliveries");
+    }
+
+    private record Asymmetric(IntBinaryOperator delay) implements LinkCosts {
+        @Override
+        public int peers() {
+            return PEERS;
+        }
+
+        @Override
+        public int cost(int from, int to, long atMicros) {
+            return from == to ? PathAlgebra.NO_LINK : delay.applyAsInt(from, to);
+        }
+
+        @Override
+        public void row(int from, long atMicros, int[] costs) {
+            Arrays.setAll(costs, to -> cost(from, to, atMicros));
+        }
     }
 
     private static SingleSourcePaths<Integer, DefaultWeightedEdge> paths(Overlay overlay, int source, int hopMicros) {

@@ -15,14 +15,17 @@ import org.jspecify.annotations.Nullable;
  * @param mostRelays the maximum number of intermediate peers on a route
  * @param wirings the links that each peer opened; empty if each link was opened by the peer that it starts at
  * @param views the overlay as each peer believes it to be, if some peers lie; otherwise null
+ * @param pulls whether a link carries data to the peer that chose it
  */
 public record Routing(
         PathAlgebra algebra,
         int mostRelays,
         Wiring[] wirings,
-        @Nullable IntFunction<Overlay> views) {
+        @Nullable IntFunction<Overlay> views,
+        boolean pulls) {
     /** Honest peers with one-way links that take the paths with the least sum of costs. */
-    static final Routing SHORTEST = new Routing(PathAlgebra.ADDITIVE, WiringPolicy.ANY_RELAYS, new Wiring[0], null);
+    static final Routing SHORTEST =
+            new Routing(PathAlgebra.ADDITIVE, WiringPolicy.ANY_RELAYS, new Wiring[0], null, false);
 
     /** Returns whether a route may have any number of relays. */
     public boolean allowsAnyPath() {

@@ -146,8 +146,10 @@ public final class ChangePlan {
         }
 
         private boolean isMeasured(int from, int to) {
+            int sender = costs.pulls() ? to : from;
+            int receiver = costs.pulls() ? from : to;
             return settings.estimated().isEmpty()
-                    || !settings.estimated().contains(new BestChanges.Rows(network.row(from), network.row(to)));
+                    || !settings.estimated().contains(new BestChanges.Rows(network.row(sender), network.row(receiver)));
         }
 
         @Override

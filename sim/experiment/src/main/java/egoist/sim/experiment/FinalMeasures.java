@@ -39,12 +39,21 @@ final class FinalMeasures {
         return ApplicationContexts.of(
                         scenario,
                         shared,
-                        run.overlay(),
+                        carrying(run.overlay(), scenario),
                         NetworkCache.weights(scenario, simulation.peers()),
                         atMicros,
                         all)
                 .routedBy(new Routing(
-                        scenario.metric(simulation.metric()).made().algebra(), run.mostRelays(), run.wirings(), views));
+                        scenario.metric(simulation.metric()).made().algebra(),
+                        run.mostRelays(),
+                        run.wirings(),
+                        views,
+                        scenario.pulls()));
+    }
+
+    /** Returns the chosen links of an overlay in the direction in which they carry data. */
+    static Overlay carrying(Overlay chosen, Scenario scenario) {
+        return scenario.pulls() ? chosen.reversed() : chosen;
     }
 
     /**

@@ -122,7 +122,7 @@ final class GameRun {
         finalPaths = () -> claims.honest()
                 ? SampledCosts.shortest(result.overlay(), metric.algebra(), relays)
                 : SampledCosts.routed(game.believed(endMicros), result.overlay(), metric.algebra(), claims.silent());
-        views = claims.honest() ? null : sameForAll(game.believed(endMicros));
+        views = claims.honest() ? null : sameForAll(FinalMeasures.carrying(game.believed(endMicros), scenario));
         // With misbehaving peers the sampled paths are the routes that peers believe in, not the best paths.
         PathSample paths = claims.honest() ? game.sampledPaths() : null;
         PathSample.Figures sampled = paths == null ? null : paths.finish(result.overlay(), all);
@@ -228,7 +228,7 @@ final class GameRun {
         Metric metric = scenario.metric(simulation.metric()).made();
         NewcomerStudy study = new NewcomerStudy(
                 result.overlay(),
-                TrueCosts.of(metric, shared.everyone),
+                shared.ofLinks(TrueCosts.of(metric, shared.everyone)),
                 metric.algebra(),
                 simulation.degree(),
                 // No share of missing paths stands beside a newcomer's cost, so it must pay for them.

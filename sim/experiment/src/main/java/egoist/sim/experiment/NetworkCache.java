@@ -9,8 +9,10 @@ import egoist.sim.game.GamePlan;
 import egoist.sim.group.Groups;
 import egoist.sim.group.Membership;
 import egoist.sim.measure.CostTable;
+import egoist.sim.network.LinkCosts;
 import egoist.sim.network.NetworkInstance;
 import egoist.sim.network.PeerWeights;
+import egoist.sim.network.ReversedCosts;
 import egoist.sim.network.TrueCosts;
 import egoist.sim.network.VivaldiCosts;
 import egoist.sim.random.SeedStreams;
@@ -48,10 +50,12 @@ final class NetworkCache {
 
         final SeedStreams seeds;
         final Membership groups;
+        private final boolean pulls;
         private final Map<String, CostTable> tables = new HashMap<>();
         private final Map<String, Long> penalties = new HashMap<>();
 
-        private Shared(NetworkInstance modelled, int members, SeedStreams seeds, Groups groups) {
+        private Shared(NetworkInstance modelled, int members, SeedStreams seeds, Groups groups, boolean pulls) {
+            this.pulls = pulls;
             this.seeds = seeds;
             this.groups = groups.assign(modelled.first(members).resolver(), seeds);
             this.everyone = this.groups.withAccess(modelled);
@@ -60,7 +64,12 @@ final class NetworkCache {
 
         synchronized CostTable costs(Metric metric) {
             return tables.computeIfAbsent(
-                    metric.name(), name -> new CostTable(TrueCosts.of(metric, network), metric.algebra()));
+                    metric.name(), name -> new CostTable(ofLinks(TrueCosts.of(metric, network)), metric.algebra()));
+        }
+
+        /** Returns the costs of the links that peers choose, given those of sending data. */
+        LinkCosts ofLinks(LinkCosts sending) {
+            return pulls ? new ReversedCosts(sending) : sending;
         }
 
         /** Returns the delays that network coordinates predict. */
@@ -129,7 +138,11 @@ final class NetworkCache {
         SeedStreams seeds = new SeedStreams(scenario.seed()).replication(key.seed());
         int newcomers = scenario.simulated() ? 0 : scenario.game().newcomers();
         return new Shared(
-                scenario.network().network(key.peers() + newcomers, seeds), key.peers(), seeds, scenario.groups());
+                scenario.network().network(key.peers() + newcomers, seeds),
+                key.peers(),
+                seeds,
+                scenario.groups(),
+                scenario.pulls());
     }
 
     /** Returns each peer's row of preference weights, or null for uniform preferences. */

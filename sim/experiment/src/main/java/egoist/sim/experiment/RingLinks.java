@@ -25,10 +25,14 @@ final class RingLinks {
      * Returns a model of another system without the ring, unless its entry sets {@code ring} or its own rules cannot keep
      * an overlay connected. Nodes keep the ring, and so does a study that predicts them.
      * With partial views there is no ring, and a peer donates a link only to heal a partition, which no model does itself.
+     * With pull links no policy has the ring by default, because it would hide the peers that nobody chooses.
      */
     static Scenario.Chosen<WiringPolicy> byDefault(
             Scenario scenario, Scenario.Chosen<WiringPolicy> choice, int k, int peers) {
         WiringPolicy policy = choice.made();
+        if (scenario.pulls() && policy.connectivity() == WiringPolicy.Connectivity.RING && !RingSetting.isSet(policy)) {
+            return new Scenario.Chosen<>(choice.selection(), new RingSetting(policy, false));
+        }
         return !scenario.partialViews()
                         && !scenario.predictsNodes()
                         && PolicyProfile.orOwn(choice.name()).has(PolicyProfile.Trait.OTHER_SYSTEM)

@@ -54,7 +54,8 @@ final class SimulationHistory {
                 timing(scenario),
                 () -> SimulationSettings.costs(
                         scenario, scenario.metric(simulation.metric()).made(), shared),
-                shared.seeds.seed("measure", 0));
+                shared.seeds.seed("measure", 0),
+                scenario.pulls());
     }
 
     static StoredHistory.Timing timing(Scenario scenario) {

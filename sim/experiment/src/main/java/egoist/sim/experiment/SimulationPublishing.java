@@ -158,7 +158,7 @@ final class SimulationPublishing implements AutoCloseable {
                         null,
                         atMicros,
                         members.stream().toArray())
-                .routedBy(new Routing(PathAlgebra.ADDITIVE, relays, new Wiring[0], null));
+                .routedBy(new Routing(PathAlgebra.ADDITIVE, relays, new Wiring[0], null, false));
         latestLinks = links;
         latest = SimulationBaselines.forApplications(known, scenario, simulation);
         return latest;

@@ -79,6 +79,12 @@ public enum ResultFile {
     /** The columns that identify a simulation. Conditions select by these names, so no axis can have one. */
     public static final List<String> KEYS = List.of("policy", "k", "n", "metric", "seed");
 
+    /** The column that says which way a link carries data. Only the files of a run with pull links have it. */
+    public static final String FLOW = "data_flow";
+
+    /** The value of {@link #FLOW} for a pull link. */
+    public static final String TO_PEER = "to-peer";
+
     /** The number of results before the hash in {@link #RUNS}. */
     private static final int BEFORE_HASH = 8;
 

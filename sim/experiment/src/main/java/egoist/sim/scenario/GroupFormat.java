@@ -12,6 +12,8 @@ import egoist.sim.churn.ChurnModel;
 import egoist.sim.group.Group;
 import egoist.sim.group.Groups;
 import egoist.sim.group.Misbehaviour;
+import egoist.sim.scenario.network.LinksKey;
+import egoist.sim.scenario.network.PeerTableKey;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class GroupFormat {
     static final String KEY = "groups";
 
-    static final String WHERE = "where";
+    static final String WHERE = PeerTableKey.WHERE;
 
     /** The keys that select a group's peers. A group has exactly one of them. */
     static final List<String> SELECTORS = List.of("share", "count", "names", "places", WHERE);
@@ -139,11 +141,11 @@ final class GroupFormat {
         List<Group> all = new ArrayList<>();
         blocks.forEach((name, block) -> {
             if (!name.equals(Group.OTHERS)) {
-                all.add(group(name, block, PeerTableKey.selected(scenario, block), registries, speedUp));
+                all.add(group(name, block, scenario, registries, speedUp));
             }
         });
         Section others = blocks.get(Group.OTHERS);
-        all.add(others == null ? Group.others() : group(Group.OTHERS, others, List.of(), registries, speedUp));
+        all.add(others == null ? Group.others() : group(Group.OTHERS, others, scenario, registries, speedUp));
         Set<String> swept = scenario.axes("sweep").stream()
                 .map(axis -> axis.key().split("\\.", -1))
                 .filter(parts -> parts.length == 3 && parts[0].equals(KEY) && SELECTORS.contains(parts[2]))
@@ -153,7 +155,7 @@ final class GroupFormat {
     }
 
     private static Group group(
-            String name, Section block, List<Integer> rows, ScenarioRegistries registries, SpeedUp speedUp) {
+            String name, Section block, Section scenario, ScenarioRegistries registries, SpeedUp speedUp) {
         Parameters values = block.parameters();
         return new Group(
                 name,
@@ -162,11 +164,12 @@ final class GroupFormat {
                         block.has("count") ? values.integer("count") : 0,
                         block.texts("names"),
                         block.texts("places"),
-                        rows),
+                        PeerTableKey.selected(scenario, block)),
                 block.has("policy")
                         ? new Group.Policy(
                                 block.selection("policy"),
-                                block.made("policy", registries.policies(), WiringPolicy.class))
+                                LinksKey.adapted(
+                                        block.made("policy", registries.policies(), WiringPolicy.class), scenario))
                         : null,
                 block.has("k") ? values.integer("k") : 0,
                 values.flag("accepts-links"),

@@ -22,6 +22,7 @@ import egoist.sim.group.Misbehaviour;
 import egoist.sim.policy.PolicyProfile;
 import egoist.sim.policy.PolicyProfile.Trait;
 import egoist.sim.scenario.SettingUses.Use;
+import egoist.sim.scenario.network.LinksKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -134,6 +135,25 @@ final class ModeSupport {
         row("`start`", uses -> uses.key(StartKey.KEY, uses.scenario().start() != null, "a start from a file"))
                 .refused("a node opens only the links that it has chosen", LIVE, SOCKETS)
                 .refused(FIXED, FLOOD);
+        ModeRow pull = row("`links: pull`", uses -> uses.values(LinksKey.KEY, LinksKey.PULL::equals))
+                .refused(
+                        "the peers' protocol has no links that carry data only to their opener",
+                        PROTOCOL,
+                        PARTIAL,
+                        LIVE)
+                .refused(FIXED, FLOOD)
+                .advice("set 'mode' to game, and remove the settings that need messages; or remove 'links'");
+        row(
+                        "`links: pull` with a policy that needs two-way links",
+                        uses -> uses.policies((policy, simulation) ->
+                                uses.scenario().pulls() && LinksKey.needsBothWays(policy.made())))
+                .within(pull)
+                .refused(
+                        "it needs two-way links, and with 'links: pull' data flows only to the peer that chose a link",
+                        GAME)
+                .advice(
+                        "choose a policy with one-way links, such as best-response, or leave out these runs with 'where'")
+                .code(ConfigCodes.NOT_TOGETHER);
         row("`churn`", uses -> uses.values("(" + GROUP + ")?churn.model", not("none"::equals)))
                 .refused("no peers join or leave", GAME, FLOOD);
         ModeRow lies = row("`misbehaviour`", uses -> uses.misbehaviour(Misbehaviour::happens, "misbehaviour"))

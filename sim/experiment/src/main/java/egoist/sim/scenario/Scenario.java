@@ -24,6 +24,7 @@ import egoist.sim.network.LatencyModel;
 import egoist.sim.network.NetworkModels;
 import egoist.sim.policy.PolicyProfile;
 import egoist.sim.policy.UntouchedLinks;
+import egoist.sim.scenario.network.LinksKey;
 import egoist.sim.sweep.Condition;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -226,6 +227,11 @@ public record Scenario(
     /** Returns whether peers publish messages. Mode game cannot run the code that fetches missed messages. */
     public boolean publishes() {
         return (simulated || !messages.repair()) && messages.publishes();
+    }
+
+    /** Returns whether links carry data only to the peers that chose them. */
+    public boolean pulls() {
+        return setting(LinksKey.KEY).equals(LinksKey.PULL);
     }
 
     /** Returns whether a run writes {@code history.csv.gz}. */

@@ -12,6 +12,8 @@ import egoist.sim.game.GameConfig;
 import egoist.sim.group.Misbehaviour;
 import egoist.sim.network.LatencyModel;
 import egoist.sim.program.OwnPrograms;
+import egoist.sim.scenario.network.LinksKey;
+import egoist.sim.scenario.network.PeerTableKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +80,7 @@ public final class ScenarioFormat {
                                 + " as a benchmark for simulators")),
                 peers(),
                 degree(),
+                LinksKey.key(),
                 new Key(
                         "metric",
                         new Shape.Several(

@@ -35,6 +35,8 @@ import egoist.sim.network.model.Stakes;
 import egoist.sim.policy.LinksFromFile;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.scenario.file.WeightRows;
+import egoist.sim.scenario.network.LinksKey;
+import egoist.sim.scenario.network.PeerTableKey;
 import egoist.sim.sweep.Condition;
 import egoist.sim.sweep.Point;
 import java.nio.file.Path;
@@ -271,7 +273,12 @@ public final class ScenarioReader {
         if (section.value() == null) {
             return Checked.failed(section.problems());
         }
-        List<Problem> ofTable = PeerTableKey.problems(section.value(), registries);
+        Section root = section.value();
+        List<Problem> ofTable = PeerTableKey.problems(
+                root,
+                () -> NetworkChecks.latency(root.section("network"), registries),
+                registries.preferences(),
+                root.sections(GroupFormat.KEY).values());
         if (!ofTable.isEmpty()) {
             return Checked.failed(ofTable);
         }
@@ -337,9 +344,14 @@ public final class ScenarioReader {
         SpeedUp speedUp = SpeedUp.of(section);
         List<Setting> settings = ProtocolBlock.withDefaults(
                 section.settings().stream().map(Modes::unwrapped).toList(), Modes.anyNodes(section, axes));
-        NetworkModels network = network(section.section("network"), PeerTableKey.latency(section, registries), speedUp);
+        NetworkModels network = network(
+                section.section("network"),
+                PeerTableKey.latency(section, NetworkChecks.latency(section.section("network"), registries)),
+                speedUp);
         Preference preference = preference(section);
-        List<Scenario.Chosen<WiringPolicy>> policies = chosen(section, "policies", registries.policies());
+        List<Scenario.Chosen<WiringPolicy>> policies = chosen(section, "policies", registries.policies()).stream()
+                .map(each -> new Scenario.Chosen<>(each.selection(), LinksKey.adapted(each.made(), section)))
+                .toList();
         Groups groups = GroupFormat.read(section, registries);
         return new Scenario(
                 top.text("name").isBlank() ? fileName : top.text("name"),
@@ -396,7 +408,7 @@ public final class ScenarioReader {
     }
 
     private Preference preference(Section section) {
-        Preference preference = PeerTableKey.preference(section, registries);
+        Preference preference = PeerTableKey.preference(section, registries.preferences());
         if (preference instanceof TablePreference table
                 && section.selection("preferences").values().get("file") instanceof Path file) {
             WeightRows read = WeightRows.read(file);

@@ -186,7 +186,7 @@ final class StartKey {
         LinkedDelays delays = new LinkedDelays(scenario.network().latency(), network.peers, network.seeds);
         for (int peer = 0; peer < network.peers; peer++) {
             for (int other : Objects.requireNonNull(FixedLinks.of(links, peer)).toArray()) {
-                delays.addUsed(peer, other, bothWays);
+                delays.addUsed(scenario.pulls() ? other : peer, scenario.pulls() ? peer : other, bothWays);
             }
         }
         return ChangePolicies.improving(

@@ -11,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * An experiment that varies some settings, expanded into one {@link Scenario} for each combination of their values. A
@@ -103,5 +105,13 @@ public record Sweep(Scenario base, Map<Point, Scenario> scenarios) {
             points = longer;
         }
         return points;
+    }
+
+    /** Returns the points whose links carry data only to the peers that chose them. */
+    public Set<Point> pulling() {
+        return scenarios.entrySet().stream()
+                .filter(at -> at.getValue().pulls())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 }

@@ -122,7 +122,7 @@ class PackageLayersTest {
         sim.application
         sim.application.graph sim.application.propagation sim.result
         sim.assertion
-        sim.application.registry sim.scenario.file
+        sim.application.registry sim.scenario.file sim.scenario.network
         sim.scenario
         sim.deploy sim.realtime
         sim.experiment

@@ -36,7 +36,8 @@ final class LinkTable {
      * The columns that the simulator writes to {@code wirings.csv} in addition to {@link LinkFile#SETTING}. Any other
      * column in that file holds a setting that the experiment varied.
      */
-    private static final List<String> WRITTEN = List.of("peer", "neighbour", "link_cost", "donated", "back_cost");
+    private static final List<String> WRITTEN =
+            List.of("peer", "neighbour", "link_cost", "donated", "back_cost", "data_flow");
 
     private static final List<String> OF_RUN = List.of("seed", "peer", "neighbour");
 

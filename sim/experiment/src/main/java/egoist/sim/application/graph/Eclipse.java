@@ -84,8 +84,10 @@ public final class Eclipse implements Application {
                 int target = overlay.targets()[overlay.first(peer) + i];
                 out.add(peer, target);
                 in.add(target, peer);
-                if (routing.opened(peer, target)) {
-                    opened.add(peer, target);
+                int chooser = routing.pulls() ? target : peer;
+                int chosen = routing.pulls() ? peer : target;
+                if (routing.opened(chooser, chosen)) {
+                    opened.add(chooser, chosen);
                 }
             }
         }

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
@@ -64,6 +65,7 @@ public final class ResultFiles implements AutoCloseable {
     private final Path directory;
     private final List<String> axes;
     private final EstimatedShares shares;
+    private final Set<Point> pulling;
 
     private final Map<ResultFile, Output> files = new EnumMap<>(ResultFile.class);
 
@@ -89,7 +91,7 @@ public final class ResultFiles implements AutoCloseable {
 
     /** Creates or replaces the files, with the given quantities as the columns of {@code runs.csv}. */
     public ResultFiles(Path directory, List<String> axes, List<ResultColumn> figures) throws IOException {
-        this(directory, axes, figures, false, EstimatedShares.NONE);
+        this(directory, axes, figures, false, EstimatedShares.NONE, Set.of());
     }
 
     /**
@@ -98,10 +100,17 @@ public final class ResultFiles implements AutoCloseable {
      * @param grouped whether the scenario has groups; only then are {@code groups.csv} and the column {@code group} of
      *     {@code peers.csv} written
      * @param shares unless empty, they are the last column of the files that have the ranked costs
+     * @param pulling the points of the sweep that have pull links; unless empty, the files of links say which way data flows
      */
     public ResultFiles(
-            Path directory, List<String> axes, List<ResultColumn> figures, boolean grouped, EstimatedShares shares)
+            Path directory,
+            List<String> axes,
+            List<ResultColumn> figures,
+            boolean grouped,
+            EstimatedShares shares,
+            Set<Point> pulling)
             throws IOException {
+        this.pulling = Set.copyOf(pulling);
         this.directory = directory;
         this.axes = List.copyOf(axes);
         this.shares = shares;
@@ -122,7 +131,13 @@ public final class ResultFiles implements AutoCloseable {
     private void create(ResultFile file, List<String> columns) throws IOException {
         CsvWriter writer = open(file.fileName());
         files.put(file, new Output(writer, columns.size()));
-        writer.writeRecord(SpreadsheetText.of(withShare(file, file.header(columns, axes), EstimatedShares.COLUMN)));
+        writer.writeRecord(SpreadsheetText.of(
+                withShare(file, withFlow(file, file.header(columns, axes), ResultFile.FLOW), EstimatedShares.COLUMN)));
+    }
+
+    private List<String> withFlow(ResultFile file, List<String> row, String flow) {
+        boolean hasLinks = file == ResultFile.WIRINGS || file == ResultFile.REWIRINGS || file == ResultFile.CHANGES;
+        return hasLinks && !pulling.isEmpty() ? joined(row, List.of(flow)) : row;
     }
 
     private List<String> withShare(ResultFile file, List<String> row, String share) {
@@ -138,9 +153,10 @@ public final class ResultFiles implements AutoCloseable {
         List<String> values =
                 axes.stream().map(axis -> point.values().getOrDefault(axis, "")).toList();
         String share = Integer.toString(shares.percent(point.toString()));
+        String flow = pulling.contains(point) ? ResultFile.TO_PEER : "from-peer";
         for (List<String> row : rows) {
-            output.writer.writeRecord(
-                    SpreadsheetText.of(withShare(file, file.row(keys, fitted(row, output.width), values), share)));
+            output.writer.writeRecord(SpreadsheetText.of(withShare(
+                    file, withFlow(file, file.row(keys, fitted(row, output.width), values), flow), share)));
         }
     }
 

@@ -38,10 +38,11 @@ public record ChangeStep(
     /** A move has two rows, of which the removed link's comes first. */
     private static void add(CsvTable.Row row, List<ChangeStep> steps) {
         int number = row.integer("step");
+        String arrow = row.textIfAny(ResultFile.FLOW).equals(ResultFile.TO_PEER) ? " <- " : " -> ";
         String link = number == 0
                 ? ""
                 : row.text("peer_name")
-                        + (row.text("both_ways").equals("true") ? " <-> " : " -> ")
+                        + (row.text("both_ways").equals("true") ? " <-> " : arrow)
                         + row.text("neighbour_name");
         List<Integer> ends =
                 new ArrayList<>(number == 0 ? List.of() : List.of(row.integer("peer"), row.integer("neighbour")));

@@ -127,9 +127,14 @@ final class CsvTable {
             return text.isEmpty() ? Double.NaN : parse(column, text);
         }
 
+        /** Returns a field, which is empty if the file lacks the column. */
+        String textIfAny(String column) {
+            return field(header.others(), column).orElse("");
+        }
+
         /** Returns a field as a number, or NaN if it is empty or the file predates the column. */
         double numberIfAny(String column) {
-            String text = field(header.others(), column).orElse("");
+            String text = textIfAny(column);
             return text.isEmpty() ? Double.NaN : parse(column, text);
         }
 

@@ -109,6 +109,10 @@ public final class PolicyNotes {
         }
         notes.addAll(Note.texts(relayLimits(scenario)));
         notes.addAll(BaselineNotes.of(scenario));
+        if (scenario.pulls()) {
+            notes.add(
+                    "Data flows only to the peer that chose a link, so a peer's cost is that of the paths on which data reaches it.");
+        }
         if (weighted(scenario)) {
             notes.add("Peers are weighted as targets, as sources of messages and in the shares of propagation, so 90 %"
                     + " means 90 % of the total weight.");
