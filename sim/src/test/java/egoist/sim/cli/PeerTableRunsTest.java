@@ -71,6 +71,24 @@ class PeerTableRunsTest {
     }
 
     @Test
+    void theShippedStudyRanksItsPoliciesWithAndWithoutTheCloud() {
+        String out = folder.resolve("out").toString();
+        String ranking = Run.egoist(
+                        "run",
+                        "../scenarios/examples/stake-pools/stake-pools.yaml",
+                        "--set=seeds=1",
+                        "--set=game.epochs=3",
+                        "--out=" + out)
+                .expect(0)
+                .out();
+        assertTrue(ranking.startsWith("Time until 75 % of the stake has a message"), ranking);
+        String failed = Run.egoist("compare", out, "--by", "no-aws/propagation-p75-ms:median-source")
+                .expect(0)
+                .out();
+        assertTrue(failed.contains("remaining stake") && failed.matches("(?s).*\\nk-closest [^\\n]* never .*"), failed);
+    }
+
+    @Test
     void anotherColumnOfPlacesIsAnotherSimulation() throws IOException {
         run("--set=sweep.peers.place=country,relay");
         List<String> costs = result("runs.csv")

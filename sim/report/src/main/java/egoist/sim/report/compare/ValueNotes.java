@@ -146,7 +146,9 @@ record ValueNotes(ComparisonResult result) {
                         result::isNever,
                         "some message never reaches this share with ",
                         ", which therefore ranks last")
-                .map(note -> note.advising("for the share that is reached, compare by propagation-reached"));
+                .map(
+                        note -> note.advising(
+                                "a time at :median-source overlooks a few such messages, and propagation-reached gives the share that is reached"));
     }
 
     private Optional<Note> unclearShortfall() {
