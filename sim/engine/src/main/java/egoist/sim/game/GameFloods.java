@@ -59,7 +59,7 @@ final class GameFloods {
     }
 
     /** Returns the mean weight that the other peers give to each peer. Most peers may share one row. */
-    private static int[] stakes(int @Nullable [][] weights) {
+    private static int[] stakes(int[] @Nullable [] weights) {
         IdentityHashMap<int[], Integer> users = new IdentityHashMap<>();
         long[] sums = new long[weights.length];
         for (int peer = 0; peer < weights.length; peer++) {

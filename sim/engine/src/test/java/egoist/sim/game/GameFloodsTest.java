@@ -231,7 +231,10 @@ class GameFloodsTest {
         int[] sources = floods(posed(flooded(staked, links, weights), links, 0)).sources();
         assertArrayEquals(
                 new int[] {1, 2}, Arrays.stream(sources).distinct().sorted().toArray());
-        assertEquals(300, Arrays.stream(sources).filter(source -> source == 1).count(), 30);
+        assertEquals(
+                300.0,
+                (double) Arrays.stream(sources).filter(source -> source == 1).count(),
+                30);
         int[] uniform = floods(posed(flooded(plain, links, weights), links, 0)).sources();
         assertTrue(Arrays.stream(uniform).distinct().count() > PEERS / 2);
     }
