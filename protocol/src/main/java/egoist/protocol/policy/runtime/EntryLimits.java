@@ -22,7 +22,8 @@ public final class EntryLimits {
             "ring",
             "auto",
             List.of("auto", "true", "false"),
-            "whether a ring is added if the overlay is disconnected; auto: as the policy declares, but pull links and most models of other systems are simulated without it");
+            "whether a ring is added if the overlay is disconnected; auto: as the policy declares, but pull links"
+                    + " and most models of other systems are simulated without it");
 
     /** All these parameters. */
     public static final List<Parameter> PARAMETERS = Stream.concat(

@@ -142,7 +142,8 @@ final class ModeSupport {
                         PARTIAL,
                         LIVE)
                 .refused(FIXED, FLOOD)
-                .advice("set 'mode' to game, and remove the settings that need messages; or remove 'links'");
+                .advice(
+                        "set 'mode' to game, and remove the settings of other modes, such as 'duration' and 'churn'; or remove 'links'");
         row(
                         "`links: pull` with a policy that needs two-way links",
                         uses -> uses.policies((policy, simulation) ->

@@ -342,6 +342,7 @@ class EverySettingTest {
             // settings that the key requires.
             boolean mayRefuse = mode == Mode.FLOOD
                     || mode == Mode.PARTIAL
+                    || (mode == Mode.PROTOCOL && leaf.id.equals("links"))
                     || (mode == Mode.GAME && leaf.id.matches("(churn|faults|protocol|(groups.g.)?misbehaviour.d).*"));
             fault.filter(text -> !(mayRefuse && text.equals("refused")))
                     .ifPresent(text -> faults.add(leaf.id + ": " + text + " with " + context));
