@@ -24,6 +24,7 @@ final class EarlierData {
      */
     private static final String REWRITTEN =
             "nodes|contacts|reach|names|unconfirmed|renewed\\.crt|renewals-issued\\.crt|revoked-.*\\.crl|"
+                    + "messages\\.db-outdated|"
                     + RevocationStore.INDEX;
 
     private static final String SET_ASIDE = "messages-earlier(-[0-9]+)?\\.db";

@@ -1,5 +1,6 @@
 package egoist.node.mqtt;
 
+import egoist.node.pubsub.store.NotStored;
 import egoist.node.pubsub.Draft;
 import egoist.node.pubsub.NodeTopics;
 import egoist.node.runtime.EventSink;
@@ -84,6 +85,8 @@ final class ServerContext {
         } catch (IllegalArgumentException e) {
             message.check();
             throw new Rejection(Rejection.Reason.LIMIT, e.getMessage());
+        } catch (NotStored e) {
+            throw new Rejection(Rejection.Reason.NOT_STORED, e.getMessage());
         } catch (IllegalStateException e) {
             throw new Rejection(Rejection.Reason.STOPPING, e.getMessage());
         }

@@ -1,5 +1,6 @@
 package egoist.node.pubsub;
 
+import egoist.node.pubsub.store.OutdatedRows;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.pubsub.message.MessageClock;
@@ -149,6 +150,7 @@ final class Checkpoints {
         if (!store.isEnabled() || ended) {
             return;
         }
+        long changedUpTo = store.outdated.changes();
         Checkpoint checkpoint = sessions.subscriptions.get(() -> {
             pending.add(new Checkpoint(rows, values.keySet(), changes, pending.peekLast()));
             return pending.getLast();
@@ -165,6 +167,7 @@ final class Checkpoints {
                         Tables.putPosition(database, position.getKey(), position.getValue());
                     }
                     writeRetained(database, values);
+                    values.keySet().forEach(topic -> store.outdated.stored(OutdatedRows.Kind.RETAINED, topic, changedUpTo));
                     for (Store.Work change : changes) {
                         change.run(database);
                     }

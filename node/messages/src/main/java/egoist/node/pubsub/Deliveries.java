@@ -1,5 +1,6 @@
 package egoist.node.pubsub;
 
+import egoist.node.pubsub.store.OutdatedRows;
 import egoist.node.identity.GlobalId;
 import egoist.node.pubsub.message.Body;
 import egoist.node.pubsub.message.MessageClock;
@@ -53,7 +54,7 @@ final class Deliveries {
         this.positions =
                 new Positions(clock, context, (ask, forEnd) -> recovery().ask(ask, forEnd));
         this.checkpoints = new Checkpoints(this, sessions, positions, store, context.self());
-        this.wills = new HeldWills(checkpoints::add, clock);
+        this.wills = new HeldWills(checkpoints::add, sessions.store.outdated, clock);
         this.intake = new Intake(subscriptions, store, wills, context, clock, this::offerReplacement);
         this.recovery = new Recovery(intake, positions, wills, sessions, context, checkpoints, call -> calls.add(call));
         this.streams = new SourceStreams(recovery, context, this::change, publisher::isAnnounced, maxSources);
@@ -90,21 +91,31 @@ final class Deliveries {
      * @param own this node's retained messages
      */
     synchronized void load(Contents contents, Collection<Body.Entry> own) {
-        Set<String> unsaved = intake.store.takeChanges().keySet();
+        Set<String> unsaved = intake.store.beginLoading();
         contents.retained.stream().filter(item -> !item.getSource().isEmpty()).forEach(item -> intake.restore(item));
         streams.restoreOwn(own);
+        List<Delivery> gaps = contents.lostOwnRetained.stream()
+                .flatMap(item -> intake.store.showAsGap(item.getTopic(), context.self()).stream())
+                .toList();
+        contents.outdatedRetained.stream()
+                .filter(item -> !item.getSource().isEmpty())
+                .forEach(item -> intake.store.restoreOutdated(Items.delivery(item, Items.origin(item))));
         intake.store.loadedExcept(unsaved);
         contents.wills.stream()
                 .filter(will -> !will.getValue().getMessage().getSource().isEmpty())
                 .forEach(will -> wills.restore(will.getKey(), will.getValue()));
         recovery.history.load(contents, checkpoints.loadClock(contents));
         boolean hasWitnesses = recovery.runs.load(contents);
+        if (sessions.store.outdated.hasInherited(OutdatedRows.Kind.OWN_RETAINED)) {
+            recovery.runs.missedChanges(context.incarnation());
+        }
         recovery.known.load(contents);
         subscriptions.run(() -> {
             sessions.load(contents, this::add);
             sessions.hold(hasWitnesses);
         });
         subscriptions.endRestoring();
+        subscriptions.add(gaps);
         positions.restore(contents.positions, context.self(), contents.tail);
         if (!rules().all().isEmpty()) {
             intake.follow(rules().setting());
@@ -231,6 +242,7 @@ final class Deliveries {
         change(() -> {
             streams.poll();
             intake.store.expire(clock);
+            intake.store.pollOutdated();
             if (clock.isUnsaved()) {
                 checkpoints.saveClock();
             }

@@ -1,5 +1,6 @@
 package egoist.node.pubsub;
 
+import egoist.node.pubsub.store.OutdatedRows;
 import egoist.node.identity.GlobalId;
 import egoist.node.pubsub.message.Body;
 import egoist.node.pubsub.message.MessageClock;
@@ -37,6 +38,7 @@ final class HeldWills {
     private static final int CLAIM_BYTES = 160;
 
     private final Consumer<Store.Work> changes;
+    private final OutdatedRows outdated;
     private final MessageClock clock;
     private final Map<GlobalId, Source> sources = new LinkedHashMap<>();
 
@@ -64,7 +66,8 @@ final class HeldWills {
     }
 
     /** @param changes takes the writes that keep the disk up to date */
-    HeldWills(Consumer<Store.Work> changes, MessageClock clock) {
+    HeldWills(Consumer<Store.Work> changes, OutdatedRows outdated, MessageClock clock) {
+        this.outdated = outdated;
         this.changes = changes;
         this.clock = clock;
     }
@@ -127,7 +130,7 @@ final class HeldWills {
         Testament old = source.wills.put(will.getKey(), will);
         if (!will.equals(old)) {
             source.bytes += will.getSerializedSize() - (old == null ? 0 : old.getSerializedSize());
-            changes.accept(database -> Tables.putWill(database, id, will));
+            save(id, will, database -> Tables.putWill(database, id, will));
         }
         if (source.bytes > 2L * OwnWills.MAX_BYTES) {
             removeIf(id, Testament::getDelivered);
@@ -144,8 +147,12 @@ final class HeldWills {
         }
         source.wills.remove(key);
         source.bytes -= will.getSerializedSize();
-        changes.accept(database -> Tables.deleteWill(database, id, will));
+        save(id, will, database -> Tables.deleteWill(database, id, will));
         return will.getDelivered();
+    }
+
+    private void save(GlobalId id, Testament will, Store.Work work) {
+        changes.accept(outdated.change(OutdatedRows.Kind.WILL, Tables.willKey(id, will), work));
     }
 
     private void removeIf(GlobalId id, Predicate<Testament> unwanted) {

@@ -60,6 +60,7 @@ final class OwnTopics {
     private final Map<String, Long> earlier = new HashMap<>();
 
     private final MessageClock clock;
+    private final Consumer<String> changing;
     private Map<String, Change> changes = new HashMap<>();
 
     private final long maxBytes;
@@ -90,7 +91,9 @@ final class OwnTopics {
      */
     record Change(Body.Entry entry, long incarnation, boolean removed) {}
 
-    OwnTopics(long maxBytes, long sourceBytesPerSecond, MessageClock clock) {
+    /** @param changing takes each topic whose retained message is about to differ from that on the disk */
+    OwnTopics(long maxBytes, long sourceBytesPerSecond, MessageClock clock, Consumer<String> changing) {
+        this.changing = changing;
         this.clock = clock;
         this.maxBytes = maxBytes;
         this.bytesPerSecond = sourceBytesPerSecond / RESTATING_SHARE;
@@ -112,8 +115,7 @@ final class OwnTopics {
             numbers.put(
                     entry.topic(),
                     Math.max(entry.number(), Objects.requireNonNullElse(numbers.get(entry.topic()), 0L)));
-            put(entry, Math.max(Revision.UNKNOWN, incarnation));
-            changes.remove(entry.topic());
+            putSaved(entry, Math.max(Revision.UNKNOWN, incarnation));
         }
     }
 
@@ -178,10 +180,12 @@ final class OwnTopics {
         }
         // Messages that were waiting for the disk together may exceed the limit, by at most the queue.
         if (makeRoom(entry) || !entry.payload().isEmpty() || retained.containsKey(entry.topic())) {
-            put(entry.payload().isEmpty() ? entry.emptied() : entry, 0);
-        }
-        if (entry.isDurable() && retained.containsKey(entry.topic())) {
-            changes.remove(entry.topic()); // it was written with the log
+            Body.Entry kept = entry.payload().isEmpty() ? entry.emptied() : entry;
+            if (entry.isDurable()) { // it was written with the log
+                putSaved(kept, 0);
+            } else {
+                put(kept, 0);
+            }
         }
     }
 
@@ -196,6 +200,17 @@ final class OwnTopics {
     }
 
     private void put(Body.Entry entry, long incarnation) {
+        changing.accept(entry.topic());
+        hold(entry, incarnation);
+        changes.put(entry.topic(), new Change(entry, incarnation, false));
+    }
+
+    private void putSaved(Body.Entry entry, long incarnation) {
+        hold(entry, incarnation);
+        changes.remove(entry.topic());
+    }
+
+    private void hold(Body.Entry entry, long incarnation) {
         String topic = entry.topic();
         if (incarnation == 0) {
             earlier.remove(topic);
@@ -214,7 +229,6 @@ final class OwnTopics {
         } else if (entry.mark().hasLifetimeMillis()) {
             expiring.add(topic);
         }
-        changes.put(topic, new Change(entry, incarnation, false));
     }
 
     private void expire() {
@@ -259,6 +273,7 @@ final class OwnTopics {
             sorted.remove(topic);
             expiring.remove(topic);
             earlier.remove(topic);
+            changing.accept(topic);
             changes.put(topic, new Change(old.emptied(), 0, true));
         }
     }

@@ -1,5 +1,6 @@
 package egoist.node.pubsub;
 
+import egoist.node.pubsub.store.OutdatedRows;
 import egoist.io.Sha256;
 import egoist.node.pubsub.message.MessageClock;
 import egoist.node.pubsub.message.Will;
@@ -63,7 +64,7 @@ final class OwnWills {
         public void cancel() {
             synchronized (queue) {
                 if (end()) {
-                    store.insist(this::delete);
+                    store.insist(change(will, this::delete));
                     send(Parcel.newBuilder().setCancelled(will.toBuilder().clearMessage()));
                 }
             }
@@ -101,7 +102,7 @@ final class OwnWills {
                 durably = false;
             }
             if (!durably) {
-                store.insist(this::delete);
+                store.insist(change(will, this::delete));
             }
         }
 
@@ -186,7 +187,7 @@ final class OwnWills {
         bytes += registered.size;
         registered.send(Parcel.newBuilder().setWill(registered.will));
         Testament stored = registered.will.toBuilder().setStored(true).build();
-        store.write(database -> Tables.putWill(database, context.self(), stored), failure -> {
+        store.write(change(stored, database -> Tables.putWill(database, context.self(), stored)), failure -> {
             synchronized (queue) {
                 if (failure == null && !registered.ended) {
                     registered.will = stored;
@@ -194,6 +195,10 @@ final class OwnWills {
                 }
             }
         });
+    }
+
+    private Store.Work change(Testament will, Store.Work work) {
+        return store.outdated.change(OutdatedRows.Kind.WILL, Tables.willKey(context.self(), will), work);
     }
 
     List<Testament> matching(Interest interest) {

@@ -1,5 +1,6 @@
 package egoist.node.pubsub;
 
+import egoist.node.pubsub.store.OutdatedRows;
 import egoist.node.pubsub.message.Body;
 import egoist.node.pubsub.message.MessageClock;
 import egoist.node.pubsub.store.Contents;
@@ -142,6 +143,9 @@ final class Publishing {
         if (draft.durable && !store.isEnabled()) {
             throw new IllegalArgumentException("this node has no durable messages, because messages.store is false");
         }
+        if (draft.retained && !draft.durable) {
+            store.requireMarkable();
+        }
         if (draft.durable || draft.retained) {
             announce();
         }
@@ -222,6 +226,7 @@ final class Publishing {
             Body.Entry logged = log.append(database, one.entry, context.incarnation(), one.draft.attempt);
             if (logged != null && logged.isRetained()) {
                 Tables.putOwnRetained(database, logged, context.incarnation());
+                store.outdated.stored(OutdatedRows.Kind.OWN_RETAINED, logged.topic(), store.outdated.changes());
             }
             if (logged == null
                     && one.draft.attempt != null
@@ -278,9 +283,11 @@ final class Publishing {
         synchronized (queue) {
             List<OwnTopics.Change> changes = queue.own.takeChanges();
             if (!changes.isEmpty() && store.isEnabled()) {
+                long upTo = store.outdated.changes();
                 store.write(
                         database -> {
                             for (OwnTopics.Change change : changes) {
+                                store.outdated.stored(OutdatedRows.Kind.OWN_RETAINED, change.entry().topic(), upTo);
                                 if (change.removed()) {
                                     Tables.deleteOwnRetained(database, change.entry());
                                 } else {

@@ -112,7 +112,7 @@ final class Replay {
         Map<String, Delivery> values = new LinkedHashMap<>();
         earlier.stream().filter(Delivery::publishedRetained).forEach(value -> values.put(value.topic(), value));
         current.stream().filter(Delivery::publishedRetained).forEach(value -> values.remove(value.topic()));
-        values.values().removeIf(value -> !store.holds(value));
+        values.values().removeIf(value -> !store.holds(value) || store.isAwaited(value.topic()));
         subscriptions.addEarlier(earlier, gaps(doubtedEarlier), values.values(), hadValues);
         subscriptions.add(current);
     }
@@ -161,7 +161,11 @@ final class Replay {
         if (message.publishedRetained() && sequence < outdatedBelow) {
             items.add(Delivery.ofGap(message.origin, item.getTopic(), 1, TopicGap.Reason.LOST));
         } else {
+            boolean awaited = order != Order.AFTER && recovery.intake.store.isAwaited(item.getTopic());
             recovery.intake.published(source, message, true, items);
+            if (awaited) {
+                recovery.intake.store.keepAwaiting(message, subscriptions.restoredVersion());
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package egoist.node.pubsub;
 
+import java.util.function.Consumer;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import egoist.node.identity.GlobalId;
 import egoist.node.pubsub.message.Body;
@@ -53,8 +54,12 @@ final class RetainedStore {
     /** The memory of a stored message apart from its topic, payload and attributes. */
     private static final int OVERHEAD_BYTES = 280;
 
+    /** The time for this node to find the members after its start, and to fetch their messages. */
+    private static final int OUTDATED_SECONDS = 30;
+
     private final long maxBytes;
     private final Runnable overflow;
+    private final Consumer<String> changing;
     private final NavigableMap<String, Value> values = new TreeMap<>();
     private final Map<GlobalId, Share> shares = new HashMap<>();
     private final Map<String, Value> tombstones = new LinkedHashMap<>();
@@ -66,6 +71,8 @@ final class RetainedStore {
     private boolean exposed;
 
     private boolean distrustsLoaded;
+    private boolean loading;
+    private int outdatedSeconds;
 
     /** A value for the disk. A withdrawn one is stored too, because it still shows that an older one must not return. */
     record Saved(Delivery message, boolean withdrawn) {}
@@ -79,6 +86,12 @@ final class RetainedStore {
 
         /** Whether the message is from the disk. */
         private boolean loaded;
+
+        /** Whether this tombstone stands for a later message, which the disk lacks. */
+        private boolean outdated;
+
+        /** The stamp up to which a message is then certainly not that later one. */
+        private long outdatedUpTo;
 
         private Value(Delivery message) {
             this.message = message;
@@ -104,8 +117,10 @@ final class RetainedStore {
      * Creates an empty store.
      *
      * @param overflow runs for each message that is discarded for lack of room
+     * @param changing takes each topic whose message is about to differ from that on the disk
      */
-    RetainedStore(long maxBytes, Runnable overflow) {
+    RetainedStore(long maxBytes, Runnable overflow, Consumer<String> changing) {
+        this.changing = changing;
         this.maxBytes = maxBytes;
         this.overflow = overflow;
     }
@@ -145,7 +160,10 @@ final class RetainedStore {
         Body.Entry entry = message.entry;
         Body.Entry known = old.message.entry;
         boolean sameSource = old.message.source().equals(message.source());
-        if (sameSource && known.mark().getPresumed()) {
+        if (old.outdated && (replayed || entry.kind() != Body.Kind.MESSAGE) && entry.stamp() <= old.outdatedUpTo) {
+            old.confirmed = true;
+            return Change.NO_NEWS;
+        } else if (sameSource && known.mark().getPresumed()) {
             return anticipates(known.mark(), entry.mark()) && old.withdrawn < 0
                     ? Change.ANTICIPATED
                     : Change.CORRECTION;
@@ -265,8 +283,69 @@ final class RetainedStore {
         }
     }
 
+    /** Takes another member's message from the disk that a later one has replaced, unless this run has one already. */
+    void restoreOutdated(Delivery message) {
+        if (!values.containsKey(message.topic())) {
+            Value value = add(message.emptied());
+            value.withdrawn = 0;
+            value.outdated = true;
+            value.outdatedUpTo = message.entry.stamp();
+            outdatedSeconds = OUTDATED_SECONDS;
+            trim();
+        }
+    }
+
+    /** Returns whether the topic's last message is not on the disk, and a member may be about to send it. */
+    boolean isAwaited(String topic) {
+        Value value = values.get(topic);
+        return value != null && value.outdated && outdatedSeconds > 0;
+    }
+
+    /**
+     * Withdraws a fetched message until its source restates it, because it need not be the awaited one.
+     *
+     * @param version the last one of the filters that have had it
+     */
+    void keepAwaiting(Delivery fetched, long version) {
+        Value value = values.get(fetched.topic());
+        if (value != null && !value.outdated) {
+            replace(value, value.message.emptied(), version);
+            value.outdated = true;
+            value.outdatedUpTo = value.message.entry.stamp() - 1;
+        }
+    }
+
+    /** Notes that a source's deletion stands for a message that was lost. Returns its gap, unless the topic has a later one. */
+    Optional<Delivery> showAsGap(String topic, GlobalId source) {
+        Value value = values.get(topic);
+        if (value == null || !value.isTombstone() || !value.message.origin.member().equals(source)) {
+            return Optional.empty();
+        }
+        value.outdated = true;
+        value.outdatedUpTo = value.message.entry.stamp();
+        outdatedSeconds = OUTDATED_SECONDS;
+        return Optional.of(gapFor(value.message));
+    }
+
+    /** Must be called once a second. If no member has sent the replacement of an outdated message, all are asked again. */
+    void pollOutdated() {
+        if (outdatedSeconds > 0 && --outdatedSeconds == 0) {
+            for (Value value : tombstones.values()) {
+                exposed |= value.outdated && value.withdrawn >= 0;
+                value.outdated &= value.withdrawn < 0;
+            }
+        }
+    }
+
+    /** Returns the topics that this run has changed before the disk was readable. Call {@link #loadedExcept} next. */
+    Set<String> beginLoading() {
+        loading = true;
+        return takeChanges().keySet();
+    }
+
     /** Marks the values as read from the disk, except on the topics that this run had changed before the disk was readable. */
     void loadedExcept(Set<String> topics) {
+        loading = false;
         values.forEach((topic, value) -> value.loaded = !topics.contains(topic));
         changed = new HashSet<>(topics);
     }
@@ -320,6 +399,7 @@ final class RetainedStore {
         value.withdrawn = withdrawn;
         value.confirmed = true;
         value.loaded = false;
+        value.outdated &= value.isTombstone() && message.entry.kind() != Body.Kind.MESSAGE;
         count(value, 1).put(topic, value);
     }
 
@@ -333,6 +413,9 @@ final class RetainedStore {
         long change = sign * bytes(value.message.entry);
         bytes += change;
         changed.add(value.message.topic());
+        if (!loading) {
+            changing.accept(value.message.topic());
+        }
         if (sign < 0) {
             expiring.remove(value);
         } else if (value.message.entry.mark().hasLifetimeMillis()) {
@@ -406,7 +489,7 @@ final class RetainedStore {
         return value == null ? -1 : value.withdrawn;
     }
 
-    /** Returns each message that matches a filter once, after a gap for each source whose messages did not all fit. */
+    /** Returns each message that matches a filter once, after a gap for each source whose messages did not all fit. An outdated one becomes a gap. */
     List<Delivery> matching(List<String> filters) {
         List<Delivery> found = new ArrayList<>();
         Set<Value> seen = new HashSet<>();
@@ -420,12 +503,17 @@ final class RetainedStore {
             String from = Filters.prefix(filter);
             for (Value value : values.subMap(from, true, wildcard ? from + Character.MAX_VALUE : from, true)
                     .values()) {
-                if (!value.isTombstone() && Filters.matches(filter, value.message.topic()) && seen.add(value)) {
-                    found.add(value.message.retainedFor(filter, false));
+                boolean shown = value.outdated || !value.isTombstone();
+                if (shown && Filters.matches(filter, value.message.topic()) && seen.add(value)) {
+                    found.add(value.outdated ? gapFor(value.message) : value.message.retainedFor(filter, false));
                 }
             }
         }
         return found;
+    }
+
+    private static Delivery gapFor(Delivery outdated) {
+        return Delivery.ofGap(outdated.origin, outdated.topic(), TopicGap.UNKNOWN, TopicGap.Reason.LOST);
     }
 
     int size() {

@@ -215,6 +215,11 @@ final class RunHistory {
         trustsStore = false;
     }
 
+    /** Notes that the store lacks retained messages of the last run, so that members keep them as after a restore. */
+    void missedChanges(long incarnation) {
+        save(saved.toBuilder().setRestored(incarnation));
+    }
+
     /**
      * Returns the incarnation that last found the store to be outdated, or 0. Pages carry it in their field
      * {@code restored}.

@@ -1,5 +1,6 @@
 package egoist.node.pubsub;
 
+import egoist.node.pubsub.store.OutdatedRows;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.pubsub.message.MessageClock;
@@ -96,6 +97,8 @@ final class StoredSessions {
     void load(Contents contents, Reader.Binder binder) {
         lastId = Math.max(lastId, contents.lastId);
         ended.load(contents);
+        // An operator may have ended these, and then their subscribers are owed a gap.
+        contents.outdatedSessions.forEach(session -> ended.add(session.saved().getName()));
         for (Contents.Session stored : contents.sessions) {
             Reader reader = subscriptions.openStored(binder);
             for (SavedSession.Filter filter : stored.saved().getFiltersList()) {
@@ -271,7 +274,8 @@ final class StoredSessions {
         sessions.remove(name);
         ending.put(name, session);
         backlogs.discarded(session);
-        store.promise(database -> SessionTable.delete(database, session.id), () -> ending.remove(name, session));
+        Store.Work deletion = store.outdated.change(OutdatedRows.Kind.SESSION, Long.toString(session.id), database -> SessionTable.delete(database, session.id));
+        store.promise(deletion, () -> ending.remove(name, session));
     }
 
     long nextId() {

@@ -139,6 +139,10 @@ final class Subscriptions {
         run(() -> restoredVersion = version);
     }
 
+    long restoredVersion() {
+        return get(() -> restoredVersion);
+    }
+
     /** Returns whether the unread items leave little room for a backlog. */
     boolean isCrowded() {
         return unreadBytes() > maxFilterBytes / 2;

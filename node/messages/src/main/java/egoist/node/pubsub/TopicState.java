@@ -1,5 +1,8 @@
 package egoist.node.pubsub;
 
+import egoist.node.pubsub.store.OutdatedRows.Kind;
+import egoist.node.wire.DurableWire.Item;
+import egoist.node.pubsub.store.Tables;
 import egoist.node.pubsub.message.Body;
 import egoist.node.pubsub.message.MessageClock;
 import egoist.node.pubsub.message.MessageCounters;
@@ -70,11 +73,11 @@ final class TopicState {
         this.store = store;
         this.storeBytes = settings.store().bytes();
         this.log = new DurableLog(settings.store(), clock);
-        OwnTopics own = new OwnTopics(settings.retainedBytes(), settings.sourceBytesPerSecond(), clock);
+        OwnTopics own = new OwnTopics(settings.retainedBytes(), settings.sourceBytesPerSecond(), clock, topic -> store.outdated.changed(Kind.OWN_RETAINED, topic));
         this.queue = new PublishQueue(own, counters, clock);
         this.subscriptions = new Subscriptions(settings.subscriberBytes(), settings.retention(), clock);
         this.sessions = new StoredSessions(store, subscriptions, settings.store(), clock, context);
-        RetainedStore retained = new RetainedStore(settings.retainedBytes(), () -> counters.dropped("retained-memory"));
+        RetainedStore retained = new RetainedStore(settings.retainedBytes(), () -> counters.dropped("retained-memory"), topic -> store.outdated.changed(Kind.RETAINED, topic));
         this.exchange = new Exchange(this, context);
         this.deliveries = new Deliveries(sessions, retained, context, exchange, settings.sources());
         this.room =
@@ -96,6 +99,7 @@ final class TopicState {
     }
 
     private void restore(Contents contents) {
+        dropOutdated(contents);
         synchronized (queue) {
             publishing.load(contents);
             queue.own.doubt(contents.damaged.contains("own_retained"));
@@ -121,6 +125,36 @@ final class TopicState {
         if (contents.fileBytes > storeBytes) {
             tidy();
         }
+    }
+
+    /** Removes the rows that an earlier run could not replace, ahead of all other writes. */
+    private void dropOutdated(Contents contents) {
+        contents.dropOutdated(store.outdated);
+        for (Item item : contents.lostOwnRetained) {
+            drop(Kind.OWN_RETAINED, item.getTopic(), database -> Tables.putOwnRetained(database, Body.Entry.of(item), item.getIncarnation()));
+        }
+        for (Item item : contents.outdatedRetained) {
+            drop(Kind.RETAINED, item.getTopic(), database -> Tables.deleteRetained(database, item.getTopic()));
+        }
+        contents.outdatedWills.forEach(will -> drop(
+                Kind.WILL,
+                Tables.willKey(will.getKey(), will.getValue()),
+                database -> Tables.deleteWill(database, will.getKey(), will.getValue())));
+        for (Contents.Session session : contents.outdatedSessions) {
+            drop(Kind.SESSION, Long.toString(session.id()), database -> SessionTable.delete(database, session.id()));
+        }
+        if (!contents.lostOwnRetained.isEmpty()) {
+            context.warn(
+                    "store",
+                    "messages.db could not be written when " + contents.lostOwnRetained.size()
+                            + " retained messages of this node were replaced or deleted, such as that on '"
+                            + contents.lostOwnRetained.get(0).getTopic()
+                            + "'; this node has none on those topics until you publish them again");
+        }
+    }
+
+    private void drop(Kind kind, String key, Store.Work deletion) {
+        store.insist(store.outdated.change(kind, key, deletion));
     }
 
     /** Applies the bounds, which may have been lowered, and returns the space that this frees. */

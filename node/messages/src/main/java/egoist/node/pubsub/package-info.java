@@ -52,12 +52,15 @@
  * {@code PublishQueue}, {@code Deliveries}, {@code Subscriptions}, and then any one of the remaining locks, such as
  * those of {@code MemberNames} and of the store's queue. {@code Deliveries} therefore releases its lock before it calls
  * the publishing classes. Except while the node starts, only the first of these locks is held during disk access.
+ * While the disk fails, {@code OutdatedRows} also writes under the others, but does not wait for the disk there.
  *
  * <p>The code that stores messages keeps these rules:
  *
  * <ul>
  *   <li>A store belongs to one identity in one overlay.
  *   <li>The past never replaces the present, even after an old store has been restored from a backup.
+ *   <li>After a write has failed, nothing older than what the node has confirmed or passed on becomes current again.
+ *       A change waits for the disk or is refused, or else {@code OutdatedRows} makes the next run drop the old row.
  *   <li>A member gets every message since its entry in {@code topics} took effect, or a gap.
  *   <li>No stored or reported position passes a durable message that a session lacks on the disk, unless the session's
  *       own position goes with it. Only an operator deletes a message that a consumer lacks.

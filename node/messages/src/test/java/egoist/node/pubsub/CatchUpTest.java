@@ -158,7 +158,7 @@ class CatchUpTest {
         fleet = new Fleet(directory, new StoreLimits(5 << 20, Duration.ofDays(1)), "");
         var id = fleet.node(1).id;
         var holders = Map.of(id, new RetainedSources.Holder(1, true, Set.of()));
-        RetainedSources sources = new RetainedSources(new RetainedStore(1 << 20, () -> {}), () -> 0);
+        RetainedSources sources = new RetainedSources(new RetainedStore(1 << 20, () -> {}, topic -> {}), () -> 0);
         List<Integer> asked = new ArrayList<>();
         for (int second = 0; second < 78; second++) {
             if (!sources.poll(holders, member -> false, () -> {}).isEmpty()) {

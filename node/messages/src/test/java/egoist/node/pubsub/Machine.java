@@ -57,7 +57,15 @@ class Machine implements TopicContext, Store.Host, DirectLinks {
     long incarnation;
     long run;
     boolean diskFails;
+
+    /** Whether not even a file's present space can be overwritten. */
+    boolean readOnly;
+
     boolean diskStalls;
+
+    /** Whether the disk still fails when the next run begins. */
+    boolean startsFull;
+
     boolean roomForPage = true;
     int changes;
     String problem = "";
@@ -74,7 +82,8 @@ class Machine implements TopicContext, Store.Host, DirectLinks {
         incarnation = startMillis * 1000;
         run = 0;
         Boot boot = linux ? new Boot(id.low() + "/" + boots, () -> (nanos - bootNanos) / 1_000_000) : Boot.UNKNOWN;
-        diskFails = false;
+        diskFails = startsFull;
+        readOnly = false;
         diskStalls = false;
         problem = "";
         state = new TopicState(
@@ -93,6 +102,7 @@ class Machine implements TopicContext, Store.Host, DirectLinks {
     void crash() {
         endedMillis = state.clock.steadyMillis();
         diskFails = true;
+        readOnly = true;
         state.store.close();
     }
 
@@ -286,6 +296,13 @@ class Machine implements TopicContext, Store.Host, DirectLinks {
     @Override
     public void changed() {
         changes++;
+    }
+
+    @Override
+    public void beforeMarking() throws IOException {
+        if (readOnly) {
+            throw new IOException("Read-only file system");
+        }
     }
 
     @Override

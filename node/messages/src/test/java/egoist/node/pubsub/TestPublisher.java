@@ -21,7 +21,7 @@ final class TestPublisher {
         this.id = new GlobalId(0, number);
         this.incarnation = incarnation;
         MessageClock clock = new MessageClock(0, () -> 0, () -> 0, Boot.UNKNOWN);
-        this.queue = new PublishQueue(new OwnTopics(memory, 1 << 30, clock), new MessageCounters(), clock);
+        this.queue = new PublishQueue(new OwnTopics(memory, 1 << 30, clock, topic -> {}), new MessageCounters(), clock);
     }
 
     TestPublisher publish(String topic, String text) throws InterruptedException {

@@ -1,5 +1,9 @@
 package egoist.node.pubsub.store;
 
+import java.util.TreeMap;
+import egoist.node.pubsub.message.Body;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -32,6 +36,14 @@ public final class Contents {
     public final List<Map.Entry<GlobalId, Testament>> wills = new ArrayList<>();
     public final Map<GlobalId, Position> positions = new HashMap<>();
     public final List<Session> sessions = new ArrayList<>();
+
+    /** The deletions that stand for the retained messages of this node which were never stored. They are in {@link #ownRetained} too. */
+    public final List<Item> lostOwnRetained = new ArrayList<>();
+
+    // What dropOutdated has taken out of the other lists.
+    public final List<Item> outdatedRetained = new ArrayList<>();
+    public final List<Map.Entry<GlobalId, Testament>> outdatedWills = new ArrayList<>();
+    public final List<Session> outdatedSessions = new ArrayList<>();
 
     /** The ids of the sessions whose rows are damaged. */
     public final List<Long> damagedSessions = new ArrayList<>();
@@ -95,6 +107,44 @@ public final class Contents {
             sessions.add(new Session(id, saved, row.getLong(3), notes.getOrDefault(id, Map.of())));
             damagedSessions.remove(id);
         });
+    }
+
+    /** Sets apart the rows that the node has replaced or deleted while it could not write. */
+    public void dropOutdated(OutdatedRows rows) {
+        move(retained, outdatedRetained, item -> rows.drops(OutdatedRows.Kind.RETAINED, item.getTopic()));
+        List<Item> replaced = new ArrayList<>();
+        move(ownRetained, replaced, item -> rows.drops(OutdatedRows.Kind.OWN_RETAINED, item.getTopic()));
+        // Each deletion comes right after the replaced message, so that members keep its replacement, and nothing earlier.
+        Map<String, Item> deletions = new TreeMap<>();
+        for (Item theirs : outdatedRetained) {
+            if (rows.isWhole() && rows.drops(OutdatedRows.Kind.OWN_RETAINED, theirs.getTopic())) {
+                deletions.put(theirs.getTopic(), deletion(theirs, Math.min(Body.MAX_STAMP, theirs.getStamp() + 1), 0));
+            }
+        }
+        replaced.forEach(own -> deletions.merge(
+                own.getTopic(),
+                deletion(own, own.getStamp(), own.getIncarnation()),
+                (one, other) -> one.getStamp() > other.getStamp() ? one : other));
+        lostOwnRetained.addAll(deletions.values());
+        ownRetained.addAll(lostOwnRetained);
+        move(wills, outdatedWills, will -> rows.drops(OutdatedRows.Kind.WILL, Tables.willKey(will.getKey(), will.getValue())));
+        move(sessions, outdatedSessions, session -> rows.drops(OutdatedRows.Kind.SESSION, Long.toString(session.id())));
+    }
+
+    private static Item deletion(Item replaced, long stamp, long incarnation) {
+        return Item.newBuilder()
+                .setTopic(replaced.getTopic())
+                .setNumber(replaced.getNumber() + 1)
+                .setStamp(stamp)
+                .setIncarnation(incarnation)
+                .build();
+    }
+
+    private static <T> void move(List<T> from, List<T> to, Predicate<T> moves) {
+        Map<Boolean, List<T>> parts = from.stream().collect(Collectors.partitioningBy(moves));
+        from.clear();
+        from.addAll(parts.getOrDefault(false, List.of()));
+        to.addAll(parts.getOrDefault(true, List.of()));
     }
 
     private void read(Database database, String columns, String table, Reader reader) throws SQLException {

@@ -1,5 +1,6 @@
 package egoist.node.pubsub.store;
 
+import java.util.Arrays;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
@@ -35,6 +36,8 @@ public final class Store {
     private static final int RESERVE_COMMITS = 64;
 
     private static final String OWNER = "owner";
+
+    public final OutdatedRows outdated;
 
     private final Path directory;
     private final Path file;
@@ -99,6 +102,9 @@ public final class Store {
 
         /** Runs before each commit. Tests fail here. */
         default void beforeCommit() throws IOException {}
+
+        /** Runs before each write of the {@link OutdatedRows}. Tests fail here. */
+        default void beforeMarking() throws IOException {}
     }
 
     /** A part of a transaction. */
@@ -127,6 +133,11 @@ public final class Store {
         this.directory = directory;
         this.enabled = enabled;
         this.host = host;
+        this.outdated = new OutdatedRows(new OutdatedFile(file), host, enabled, () -> hasFile() && isFailing());
+    }
+
+    private boolean hasFile() {
+        return exists || unreadable != null;
     }
 
     public boolean isEnabled() {
@@ -185,6 +196,7 @@ public final class Store {
             boolean present = Files.isSymbolicLink(file)
                     || (Files.isRegularFile(file) && file.toFile().length() > 0);
             if (!enabled || (unreadable == null && !present)) {
+                outdated.endLoading();
                 return;
             }
             List<Contents> found = new ArrayList<>();
@@ -192,6 +204,7 @@ public final class Store {
                 Contents contents = new Contents(open);
                 ByteString earlier = contents.facts.getOrDefault(OWNER, owner); // version 2 names none
                 if (earlier.equals(owner)) {
+                    outdated.beginLoading();
                     found.add(contents);
                 } else {
                     setAside(open, earlier.toStringUtf8());
@@ -200,6 +213,7 @@ public final class Store {
             });
             if (failure == null) {
                 found.forEach(restoring);
+                outdated.endLoading();
             }
             unreadable = failure;
             host.problem(failure == null ? "" : String.valueOf(failure.getMessage()));
@@ -275,6 +289,13 @@ public final class Store {
         StoreFailure cause = unreadable != null ? unreadable : failing;
         if (cause != null) {
             throw new NotStored(String.valueOf(cause.getMessage()));
+        }
+    }
+
+    /** Refuses a change that needs no confirmation, if not even the {@link OutdatedRows} could keep a restart from undoing it. */
+    public void requireMarkable() {
+        if (outdated.cannotMark()) {
+            requireWritable();
         }
     }
 
@@ -376,6 +397,12 @@ public final class Store {
         } while (failure != null && !failure.passing && current[0] >= 0);
         claimed |= failure == null;
         exists |= claimed;
+        if (failure == null) {
+            outdated.committed();
+        }
+        if (hasFile() && (failure != null || Arrays.stream(failures).anyMatch(Objects::nonNull))) {
+            outdated.failed();
+        }
         repeated = new ArrayList<>();
         for (int i = 0; i < group.size(); i++) {
             Write write = group.get(i);
@@ -396,6 +423,7 @@ public final class Store {
             open.keepReserve();
         }
         open.update("BEGIN");
+        outdated.beginTransaction();
         long changes = open.changes();
         if (!claimed) {
             Tables.putFact(open, OWNER, owner);
@@ -464,6 +492,7 @@ public final class Store {
         }
         synchronized (running) {
             runPending();
+            outdated.close();
             if (database != null) {
                 database.close();
             }

@@ -63,6 +63,11 @@ public final class Tables {
         database.update("DELETE FROM own_retained WHERE topic = ? AND stamp <= ?", entry.topic(), entry.stamp());
     }
 
+    /** Returns the key of a will among the {@link OutdatedRows}. */
+    public static String willKey(GlobalId source, Testament will) {
+        return source + "/" + will.getKey();
+    }
+
     public static void putWill(Database database, GlobalId source, Testament will) throws SQLException {
         database.update("REPLACE INTO will VALUES (?, ?, ?)", source.toString(), will.getKey(), will.toByteArray());
     }
