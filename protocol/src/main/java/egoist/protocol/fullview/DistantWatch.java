@@ -233,9 +233,10 @@ final class DistantWatch {
         }
     }
 
-    /** Returns the {@link View#members} and the disputed ones, in ascending order. */
+    /** Returns the {@link View#members} and the disputed ones, without those that are {@linkplain Membership#unproven unproven}, in ascending order. */
     int[] membersWithDisputed() {
         return IntStream.concat(Arrays.stream(view.members()), Arrays.stream(disputed()))
+                .filter(id -> !membership.unproven(id))
                 .sorted()
                 .toArray();
     }

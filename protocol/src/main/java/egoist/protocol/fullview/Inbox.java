@@ -81,7 +81,7 @@ final class Inbox implements MessageHandler {
     @Override
     public void onPing(int from, Ping message) {
         environment.send(from, new Pong(message.sentMicros(), prober.loadThousandths()));
-        membership.heardFrom(from);
+        membership.heardUnasked(from);
     }
 
     @Override
@@ -93,7 +93,7 @@ final class Inbox implements MessageHandler {
     public void onChirp(int from, Chirp message) {
         int load = prober.loadThousandths();
         environment.send(from, new ChirpReport(message.sentMicros(), message.estimateKbps(), load));
-        membership.heardFrom(from);
+        membership.heardUnasked(from);
     }
 
     @Override

@@ -187,7 +187,7 @@ final class Joining {
             }
             environment.send(from, new JoinReply(Arrays.copyOf(others, keep)));
         }
-        membership.heardFrom(from);
+        membership.heardUnasked(from);
     }
 
     /**

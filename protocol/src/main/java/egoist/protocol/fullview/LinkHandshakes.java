@@ -147,7 +147,7 @@ final class LinkHandshakes {
     }
 
     void onLinkOpen(int from, LinkOpen open) {
-        membership.heardFrom(from);
+        membership.heardUnasked(from);
         news.contacted();
         environment.inLinkJudged(from, false);
         Link link = links.find(from);
@@ -192,7 +192,7 @@ final class LinkHandshakes {
 
     /** Refuses a link that the policy does not want. */
     void refuse(int from) {
-        membership.heardFrom(from);
+        membership.heardUnasked(from);
         news.contacted();
         environment.inLinkJudged(from, true);
         environment.send(from, new Nack(Nack.Reason.FULL, "the policy refuses this link"));
@@ -337,7 +337,7 @@ final class LinkHandshakes {
     }
 
     void onKeepAlive(int from, KeepAlive sign) {
-        membership.heardFrom(from);
+        membership.heardUnasked(from);
         boolean differs = sign.digest() != digest();
         Link link = links.find(from);
         if (sign.linked() && (link == null || !link.incoming)) {

@@ -78,6 +78,9 @@ final class Membership {
      */
     private final IdSet mayReturnDistant = new IdSet();
 
+    /** The members that have returned without answering anybody. They may be able to send, but not to receive. */
+    private final IdSet unproven = new IdSet();
+
     private final TimedIds verdicts = new TimedIds(false);
     private final TimedIds requests = new TimedIds(true);
     /**
@@ -242,11 +245,35 @@ final class Membership {
         }
     }
 
+    /** Returns whether a member was dead, and has answered nobody since. */
+    boolean unproven(int id) {
+        return unproven.get(id);
+    }
+
+    /** Handles a message that is no answer, such as a ping. A dead peer is then treated like a living one, but stays {@link #unproven}. */
+    void heardUnasked(int id) {
+        if (id >= 0 && (dead(id) || unproven(id))) {
+            unproven.set(id);
+            noteLife(id);
+        } else {
+            heardFrom(id);
+        }
+    }
+
     /** Handles a message that came directly from a peer, which proves that it is alive. */
     void heardFrom(int id) {
         if (id < 0 || id == self) {
             return;
         }
+        unproven.clear(id);
+        noteLife(id);
+        if (askedAbout.get(id)) {
+            askedAbout.clear(id);
+            requests.answer(id, asker -> environment.send(asker, new ProbeReply(id)));
+        }
+    }
+
+    private void noteLife(int id) {
         if (!known.get(id)) {
             learn(id);
         }
@@ -258,10 +285,6 @@ final class Membership {
             endDistance(id);
             news.pingNeeded(id);
             pingOthers(distant, distantCount, id);
-        }
-        if (askedAbout.get(id)) {
-            askedAbout.clear(id);
-            requests.answer(id, asker -> environment.send(asker, new ProbeReply(id)));
         }
     }
 
@@ -284,6 +307,7 @@ final class Membership {
 
     /** Makes a silent or dead member distant, because links lead to it. */
     void vouchFor(int id) {
+        unproven.clear(id);
         vouched.set(id);
         if (!distant(id)) {
             becomeDistant(id);
@@ -341,6 +365,7 @@ final class Membership {
         }
         environment.irregular(id);
         known.clear(id);
+        unproven.clear(id);
         unsuspect(id);
         if (dead(id)) {
             dead.clear(id);
@@ -385,6 +410,7 @@ final class Membership {
         if (target < 0) {
             return;
         }
+        unproven.clear(target);
         if (mayReturnDistant.get(target)) {
             becomeDistant(target);
             revive(target);
@@ -474,6 +500,7 @@ final class Membership {
         vouched.trim();
         mayReturnDistant.trim();
         askedAbout.trim();
+        unproven.trim();
         verdicts.trim();
         requests.trim();
         if (environment.nowMicros() < nextForgetMicros) {
@@ -483,6 +510,7 @@ final class Membership {
         for (int id = deadLongAgo.nextSetBit(0); id >= 0; id = deadLongAgo.nextSetBit(id + 1)) {
             environment.irregular(id);
             known.clear(id);
+            unproven.clear(id);
             dead.clear(id);
             mayReturnDistant.clear(id);
             deadCount--;

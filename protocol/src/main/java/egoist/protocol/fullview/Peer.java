@@ -607,7 +607,8 @@ public final class Peer extends PeerNews implements NodePeer {
 
     /**
      * Returns a snapshot whose members include the silent ones to which links still lead. The policy plans without those
-     * until they prove to be alive, but nothing else may act on their failure yet.
+     * until they prove to be alive, but nothing else may act on their failure yet. It leaves out the failed members that
+     * have sent something since, but answered nobody.
      */
     @Override
     public PeerStatus statusWithDisputed() {

@@ -1,5 +1,7 @@
 package egoist.protocol.members;
 
+import java.util.HashSet;
+import java.util.Set;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.Leaving;
 import egoist.protocol.message.ListMessage.Suspicion;
@@ -14,29 +16,34 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the members that have failed or returned, much as SWIM does (Das, Gupta, Motivala, DSN 2002). A peer pings each
- * neighbour that it loses, and now and then a random member. If no answer comes, it floods a suspicion, which a living
+ * neighbour that it loses, and the members that its {@link RingWatch} names. If no answer comes, it floods a suspicion, which a living
  * member refutes with a new announcement.
  *
  * <p>Unlike in SWIM, no verdict is ever passed on. Each peer waits for the refutation, then pings the member itself, and
  * counts it as failed only if both are missing. In the same way, a failed member returns only by its own answer or
- * announcement.
+ * announcement. Its other messages prove nothing, because it may be able to send but not to receive.
  */
 final class FailureDetector {
     private static final int FIRST_PINGS = 3;
     /** All members send these, so they are fewer. */
     private static final int LAST_PINGS = 2;
 
-    private static final int TICKS_PER_RANDOM_CHECK = 10;
     private static final int TICKS_PER_RECONNECTION = 30;
 
     /** The random checks that follow a failure which this peer has found. They reveal the far side of a partition. */
     private static final int FURTHER_CHECKS = 4;
 
-    /** A check of a member that few can ping ends in a refutation, which all receive. So such checks are rare. */
-    private static final int TICKS_SPARED = 600;
-
-    /** Such a member also depends on its refutation alone, and so gets this many times as long for it. */
+    /** A member behind a NAT depends on its refutation alone, and so gets this many times as long for it. */
     private static final int UNDIALABLE_PATIENCE = 3;
+
+    /** After this many ticks without any input, the peer itself has been paused, and may have missed answers. */
+    private static final int TICKS_OF_PAUSE = 3;
+
+    /** After a pause of this many ticks, it has also lost its links, and with them all news. */
+    private static final int TICKS_OUT_OF_TOUCH = 30;
+
+    /** The time that a peer which was out of touch gets to find a neighbour that confirms its list. */
+    private static final int TICKS_TO_CONFIRM = 20;
 
     private static final long RESTART_MICROS = 60_000_000;
     private static final int NOBODY = -1;
@@ -69,11 +76,17 @@ final class FailureDetector {
     private final ListExchange exchange;
     private final IntConsumer reconnected;
     private final Rumours suspicions;
+    private final RingWatch watch;
     private final Map<Integer, Case> cases = new LinkedHashMap<>();
     /** The failed member that was last pinged to end a partition. */
     private int sought = NOBODY;
 
+    /** The failed members that have been pinged in this tick, because they have sent something. */
+    private final Set<Integer> challenged = new HashSet<>();
+
     private int ticks;
+    private long activeMicros;
+    private long confirmByMicros = Long.MAX_VALUE;
 
     /** @param reconnected receives a failed member that has answered, and so may belong to another part of the overlay */
     FailureDetector(MemberContext self, MemberList list, ListExchange exchange, IntConsumer reconnected) {
@@ -82,6 +95,8 @@ final class FailureDetector {
         this.exchange = exchange;
         this.reconnected = reconnected;
         this.suspicions = new Rumours(self, list, Suspicion::new);
+        this.watch = new RingWatch(self, list, this::isSuspected);
+        this.activeMicros = self.now();
         this.ticks = self.random.nextInt(TICKS_PER_RECONNECTION);
     }
 
@@ -110,8 +125,38 @@ final class FailureDetector {
         return Math.max(self.now(), restarts ? list.changedMicros(entry.origin()) + RESTART_MICROS : 0);
     }
 
-    /** Notes a message that a member itself has sent. */
+    /** Must precede the handling of each message and tick. */
+    void noticePause() {
+        long pause = self.now() - activeMicros;
+        activeMicros = self.now();
+        if (pause >= TICKS_OF_PAUSE * self.tickMicros) {
+            for (Case examined : cases.values()) {
+                examined.pings = 0;
+                examined.dueMicros += pause;
+            }
+        }
+        if (pause >= TICKS_OUT_OF_TOUCH * self.tickMicros) {
+            lostTouch();
+        }
+    }
+
+    /** Notes that this peer may have missed suspicions. It checks the members that no neighbour soon confirms. */
+    void lostTouch() {
+        list.doubtAll();
+        confirmByMicros = self.now() + TICKS_TO_CONFIRM * self.tickMicros;
+    }
+
+    /** Notes a message of a member that does not show whether that member can receive. */
     void heard(int member) {
+        if (list.hasFailed(member) && challenged.add(member)) {
+            self.ping(member);
+        }
+    }
+
+    /** Notes that a member has answered this peer. */
+    void answered(int member) {
+        watch.answered(member);
+        list.confirm(member);
         Case examined = cases.get(member);
         // A case that has not begun to ping stays, or the member's last words before its failure would close it.
         if (examined != null && examined.pings > 0) {
@@ -134,9 +179,13 @@ final class FailureDetector {
             int member = list.find(version.key());
             Announcement entry = list.entry(member);
             int order = MemberList.compare(version, entry);
-            if (entry == null || order > 0 || list.hasFailed(member)) {
-                continue;
+            if (entry == null) {
+                continue; // a stranger cannot be examined
             }
+            if (list.hasFailed(member)) {
+                continue; // the verdict is in
+            }
+            // The suspicion of an entry that this peer has missed also concerns the older one that it has.
             if (order < 0) {
                 refutations.add(entry);
             } else if (member == self.id) {
@@ -176,12 +225,13 @@ final class FailureDetector {
     }
 
     void tick() {
-        if (++ticks % TICKS_PER_RANDOM_CHECK == 0) {
-            Arrays.stream(list.draw(1, list::isAlive))
-                    .filter(member -> !isSpared(member))
-                    .forEach(this::check);
+        challenged.clear();
+        Arrays.stream(watch.tick()).forEach(this::check);
+        if (self.now() >= confirmByMicros) {
+            confirmByMicros = Long.MAX_VALUE;
+            list.unconfirmed().forEach(this::check);
         }
-        if (ticks % TICKS_PER_RECONNECTION == 0) {
+        if (++ticks % TICKS_PER_RECONNECTION == 0) {
             int[] drawn = list.draw(1, member -> list.hasFailed(member) && self.dialable.test(member));
             sought = drawn.length == 0 ? NOBODY : drawn[0];
             Arrays.stream(drawn).forEach(self::ping);
@@ -194,12 +244,6 @@ final class FailureDetector {
             }
         }
         suspicions.flush();
-    }
-
-    private boolean isSpared(int member) {
-        Announcement entry = list.entry(member);
-        boolean hardToPing = !self.dialable.test(member) || (entry != null && entry.sequence() > 0);
-        return hardToPing && self.now() - list.changedMicros(member) < TICKS_SPARED * self.tickMicros;
     }
 
     /** Takes the next step of a case, and returns whether that was a ping. */

@@ -1,5 +1,9 @@
 package egoist.protocol.members;
 
+import java.util.SortedMap;
+import java.util.TreeMap;
+import egoist.protocol.message.ViewMessage.SurveyReply;
+import egoist.protocol.message.ViewMessage.BriefReply;
 import egoist.protocol.Bootstrap;
 import egoist.protocol.Environment;
 import egoist.protocol.PeerConfig;
@@ -29,7 +33,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,17 @@ final class HostedPartialPeer {
     /** The height that a peer without distances states in its request for a link. */
     private static final long NO_HEIGHT = 1L << 62;
 
+    /** A peer without any link looks for a member with room for this long, before it insists on one without. */
+    private static final int TICKS_SHUT_OUT = 2;
+
+    /** The old links stay for at most this many periods of keep-alives, which is as long as a handshake may take. */
+    private static final int OLD_LINK_PERIODS = 6;
+
+    /** A keep-alive that names no roots, because it is not the peer's. */
+    private static final KeepAlive ON_OLD_LINK = new KeepAlive(true, -1);
+
+    private static final int NOBODY = -1;
+
     private final MemberContext self;
     private final MemberList list;
     private final Set<Timer> pendingTimers = EnumSet.noneOf(Timer.class);
@@ -54,7 +68,9 @@ final class HostedPartialPeer {
     /** The number of pings that each new neighbour has yet to get. */
     private final Map<Integer, Integer> measuring = new LinkedHashMap<>();
 
-    private final Set<Integer> oldLinks = new TreeSet<>();
+    /** The cost of each old link. */
+    private final SortedMap<Integer, Integer> oldLinks = new TreeMap<>();
+
     private long oldLinksUntilMicros;
     private boolean takingOver;
 
@@ -68,6 +84,11 @@ final class HostedPartialPeer {
 
     /** The number of entries that the peer has requested from its roster, and not yet got. */
     private int owed;
+
+    /** The last member that had no room while this peer had no link, and the ticks since the first such member. */
+    private int full = NOBODY;
+
+    private int shutOutTicks;
 
     /** Whether the peer's timer for link requests has fired while the dialler was still waiting. */
     private boolean expiryDue;
@@ -108,7 +129,13 @@ final class HostedPartialPeer {
 
     private int[] withOldLinks(int[] peers) {
         return SortedIds.union(
-                peers, oldLinks.stream().mapToInt(Integer::intValue).toArray());
+                peers, oldLinks.keySet().stream().mapToInt(Integer::intValue).toArray());
+    }
+
+    /** Returns the cost of a link, which may be an old one, or -1. */
+    int linkCost(int to) {
+        int cost = peer.linkCost(to);
+        return cost >= 0 ? cost : oldLinks.getOrDefault(to, -1);
     }
 
     /** Answers the peer's open request to its roster, once the list has any members for it. */
@@ -138,6 +165,9 @@ final class HostedPartialPeer {
     }
 
     void receive(int from, Message message) {
+        if (self.neighbours.length == 0 && hasNoRoom(message) && self.dialable.test(from)) {
+            full = from;
+        }
         if (message instanceof ViewMessage view) {
             peer.receive(from, withoutHidden(from, view));
         } else if (message instanceof Pong pong) {
@@ -151,8 +181,26 @@ final class HostedPartialPeer {
             dialler.answered(from);
             oldLinks.remove(from);
             peer.receive(from, message);
-        } else if (!(message instanceof KeepAlive alive && !alive.linked() && oldLinks.contains(from))) {
+        } else if (!(message instanceof KeepAlive alive && !alive.linked() && oldLinks.containsKey(from))) {
             peer.receive(from, message);
+        }
+    }
+
+    private static boolean hasNoRoom(Message message) {
+        return (message instanceof Nack refusal && refusal.reason() == Nack.Reason.FULL)
+                || (message instanceof SurveyReply reply && !reply.room())
+                || (message instanceof BriefReply brief && !brief.room());
+    }
+
+    /** Nobody can donate a link to a member behind a NAT, so a peer that all refuse must donate one itself. */
+    private void insistIfShutOut() {
+        if (self.neighbours.length > 0) {
+            full = NOBODY;
+        }
+        shutOutTicks = full == NOBODY ? 0 : shutOutTicks + 1;
+        if (shutOutTicks >= TICKS_SHUT_OUT && dialler.isIdle()) {
+            peer.insistOn(full);
+            full = NOBODY;
         }
     }
 
@@ -206,10 +254,12 @@ final class HostedPartialPeer {
                 || (dialler.isIdle() && peer.wiring().size() > 0)) {
             closeOldLinks();
         }
+        oldLinks.keySet().forEach(member -> self.send(member, ON_OLD_LINK));
+        insistIfShutOut();
     }
 
     private void closeOldLinks() {
-        for (int member : oldLinks) {
+        for (int member : oldLinks.keySet()) {
             if (!peer.chosen().contains(member)) {
                 self.driver.linkChanged(OverlayEvent.Kind.CLOSE, member, OverlayEvent.Cause.CHOICE);
                 self.send(member, new LinkClose(true));
@@ -223,9 +273,9 @@ final class HostedPartialPeer {
         LinkDialler nextDialler = new LinkDialler(self, next.degree());
         PartialPeer successor = newPeer(next, new Outputs());
         int[] inLinks = peer.inLinks();
-        IntStream.of(peer.wiring().toArray()).forEach(oldLinks::add);
-        // The far ends get no keep-alives on these links, and would drop them after the next period but one.
-        oldLinksUntilMicros = self.now() + config.partnership().keepAliveMicros();
+        PartialPeer earlier = peer;
+        IntStream.of(earlier.wiring().toArray()).forEach(member -> oldLinks.put(member, earlier.linkCost(member)));
+        oldLinksUntilMicros = self.now() + OLD_LINK_PERIODS * config.partnership().keepAliveMicros();
         config = next;
         dialler = nextDialler;
         peer = successor;
@@ -234,6 +284,7 @@ final class HostedPartialPeer {
         takingOver = true;
         for (int member : inLinks) {
             peer.receive(member, new LinkOpen(false, NO_HEIGHT));
+            peer.correctLinkCost(member, earlier.linkCost(member));
         }
         takingOver = false;
     }
@@ -275,13 +326,25 @@ final class HostedPartialPeer {
                 owed = message instanceof Shuffle request ? request.wanted() : 0;
             } else if (message instanceof LinkOpen request) {
                 dialler.request(to, request);
+            } else if (message instanceof SurveyReply reply && LinkMap.isReply(reply)) {
+                self.send(to, LinkMap.reply(reply, carrying().toArray(), HostedPartialPeer.this::linkCost));
             } else if (message instanceof ViewMessage view && !self.dialable.test(self.id)) {
                 self.send(to, view.withoutRoom());
-            } else if (message instanceof KeepAlive alive && oldLinks.contains(to)) {
+            } else if (message instanceof KeepAlive alive && oldLinks.containsKey(to)) {
                 self.send(to, new KeepAlive(true, alive.digest()));
-            } else if (!(message instanceof LinkClose close && close.sendersLink() && dialler.withdraw(to))) {
+            } else if (message instanceof LinkClose close && close.sendersLink()) {
+                closeOwnLink(to, close);
+            } else {
                 self.counters.pingsSent += message instanceof Ping ? 1 : 0;
                 self.send(to, message);
+            }
+        }
+
+        /** The peer does not know the old links, and would close one as soon as its far end confirms it. */
+        private void closeOwnLink(int to, LinkClose close) {
+            boolean neverSent = dialler.withdraw(to);
+            if (!neverSent && !oldLinks.containsKey(to)) {
+                self.send(to, close);
             }
         }
 
@@ -298,7 +361,7 @@ final class HostedPartialPeer {
             self.counters.linksOpened += kind == OverlayEvent.Kind.OPEN ? 1 : 0;
             self.counters.refusals += kind == OverlayEvent.Kind.REFUSE ? 1 : 0;
             self.counters.linksLost += cause == OverlayEvent.Cause.TIMEOUT ? 1 : 0;
-            boolean wasOpen = kind == OverlayEvent.Kind.OPEN && oldLinks.remove(other);
+            boolean wasOpen = kind == OverlayEvent.Kind.OPEN && oldLinks.remove(other) != null;
             if (!wasOpen) {
                 newLinks += kind == OverlayEvent.Kind.OPEN ? 1 : 0;
                 self.driver.linkChanged(kind, other, cause);

@@ -1,5 +1,7 @@
 package egoist.protocol.members;
 
+import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
 import egoist.protocol.message.ViewMessage.Survey;
 import egoist.protocol.message.ViewMessage.SurveyReply;
 import java.util.ArrayDeque;
@@ -39,6 +41,21 @@ final class LinkMap {
 
     static boolean isReply(SurveyReply reply) {
         return reply.wanted() == REQUEST;
+    }
+
+    /** Returns a reply with other links. The peer that has written it does not know those of an earlier policy. */
+    static SurveyReply reply(SurveyReply written, int[] links, IntUnaryOperator cost) {
+        return new SurveyReply(
+                written.sentMicros(),
+                REQUEST,
+                links.length,
+                false,
+                written.descends(),
+                links,
+                Arrays.stream(links).map(cost).toArray(),
+                written.nearest(),
+                null,
+                0);
     }
 
     void watch() {

@@ -127,6 +127,7 @@ final class ListExchange {
             } else if (order < 0) {
                 newer.add(entry);
             } else {
+                list.confirm(member);
                 news.heard(member, from);
             }
         }
@@ -151,8 +152,10 @@ final class ListExchange {
         }
     }
 
+    /** While some members are unconfirmed, it sends the digests of an empty list, so that all entries are offered. */
     void compareWith(int member) {
-        self.send(member, new Comparison(list.digests(1), false));
+        boolean doubts = list.unconfirmed().findAny().isPresent();
+        self.send(member, doubts ? new Comparison(new int[2], true) : new Comparison(list.digests(1), false));
     }
 
     /**
@@ -174,6 +177,7 @@ final class ListExchange {
         List<Version> differing = list.alive()
                 .filter(member -> own[list.part(member, parts)] != theirs.digests()[list.part(member, parts)])
                 .filter(suspected.negate())
+                .filter(list::isConfirmed) // the others may have forgotten that it has failed
                 .mapToObj(member -> list.version(Objects.requireNonNull(list.entry(member))))
                 .toList();
         news.send(from, differing);

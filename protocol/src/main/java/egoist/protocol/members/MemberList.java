@@ -33,6 +33,10 @@ final class MemberList {
     private final BitSet listed = new BitSet();
     private final BitSet alive = new BitSet();
     private int living;
+
+    /** The living members of which this peer has had no news since it was out of touch with the overlay. */
+    private final BitSet unconfirmed = new BitSet();
+
     private final long[] digests = new long[Comparison.MAX_PARTS];
 
     /** An open-addressing table from keys to ids plus one. A map of objects would triple the memory of the list. */
@@ -71,6 +75,28 @@ final class MemberList {
     boolean hasFailed(int member) {
         Announcement entry = entry(member);
         return entry != null && !entry.departed() && !alive.get(member);
+    }
+
+    long key(int member) {
+        return keys[member];
+    }
+
+    /** Notes that any other member may have failed without this peer learning of it. */
+    void doubtAll() {
+        unconfirmed.or(alive);
+        unconfirmed.clear(self.id);
+    }
+
+    void confirm(int member) {
+        unconfirmed.clear(member);
+    }
+
+    boolean isConfirmed(int member) {
+        return !unconfirmed.get(member);
+    }
+
+    IntStream unconfirmed() {
+        return unconfirmed.stream();
     }
 
     /** Returns the time when a listed member's entry last changed, or it failed or returned. */
@@ -177,6 +203,7 @@ final class MemberList {
             living += lives ? 1 : -1;
         }
         changedMicros[member] = self.now();
+        confirm(member);
     }
 
     /** Returns the part that a listed member belongs to, if the list is divided into that many. */

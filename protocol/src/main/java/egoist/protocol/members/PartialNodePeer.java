@@ -95,11 +95,13 @@ public final class PartialNodePeer implements NodePeer {
         if (gone() || from == self.id) {
             return;
         }
+        detector.noticePause();
         if (message instanceof JoinReply reply) {
             introductions.onReply(from, reply);
         } else if (from >= 0) {
-            // The driver reports a broken connection as closed links, so those are no sign of life.
-            if (!(message instanceof LinkClose)) {
+            if (message instanceof Pong) {
+                detector.answered(from);
+            } else if (!(message instanceof LinkClose)) { // the driver reports a broken connection as closed links
                 detector.heard(from);
             }
             dispatch(from, message);
@@ -159,10 +161,13 @@ public final class PartialNodePeer implements NodePeer {
             return;
         }
         Arrays.stream(before).filter(member -> !self.isNeighbour(member)).forEach(detector::check);
+        if (self.neighbours.length == 0) {
+            detector.lostTouch();
+        }
         for (int member : self.neighbours) {
             if (Arrays.binarySearch(before, member) < 0) {
                 hosted.linked(member);
-                if (hosted.wiring().contains(member)) {
+                if (before.length == 0 || hosted.wiring().contains(member)) {
                     exchange.compareWith(member);
                 }
             }
@@ -184,6 +189,7 @@ public final class PartialNodePeer implements NodePeer {
 
     private void tick() {
         self.driver.wake(TICK, self.tickMicros);
+        detector.noticePause();
         detector.tick();
         exchange.tick();
         hosted.tick();
@@ -204,7 +210,7 @@ public final class PartialNodePeer implements NodePeer {
     public void reached(int member) {
         if (!gone() && member >= 0 && member != self.id) {
             boolean missed = !list.isAlive(member) || self.neighbours.length == 0;
-            detector.heard(member);
+            detector.answered(member);
             if (missed) {
                 meet(member);
             }
@@ -347,7 +353,7 @@ public final class PartialNodePeer implements NodePeer {
 
     @Override
     public int linkCost(int to) {
-        int cost = hosted.peer().linkCost(to);
+        int cost = hosted.linkCost(to);
         return cost >= 0 ? cost : costs.getOrDefault(to, -1);
     }
 

@@ -10,7 +10,8 @@
  *   <li>{@code MemberList} holds each member's entry, and whether that member counts as alive.
  *   <li>{@code Downloads} requests the entries that others have offered, and {@code Rumours} passes news on to the
  *       neighbours. {@code ListExchange} uses both to keep the list equal to the neighbours' lists.
- *   <li>{@code FailureDetector} finds the members that have failed or returned.
+ *   <li>{@code FailureDetector} finds the members that have failed or returned, and {@code RingWatch} makes sure that
+ *       each member is checked.
  *   <li>{@code LinkDialler} opens the peer's links over connections, and measures them without the handshakes.
  *   <li>{@code HostedPartialPeer} runs the {@code PartialPeer}, and replaces it when the policy changes.
  *   <li>{@code Introductions} finds the first members, and answers newcomers.

@@ -35,6 +35,20 @@ class FarMembersTest {
     private static final int CHAIN = 6;
     private static final int LAST = CHAIN - 1;
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, 8})
+    void aMemberThatCanSendButNotReceiveStaysFailedUntilItAnswers(int members) {
+        Watched run = new Watched(members, NodeWorld.config(true), members, (one, other) -> true);
+        run.world.cut((from, to) -> to == 2);
+        run.run(600);
+        assertEquals(
+                members - 1,
+                run.failures.stream().filter(failure -> failure.get(1) == 2).count());
+        assertEquals(members - 1, run.world.peer(0).statusWithDisputed().members().length);
+        run.world.cut((from, to) -> false);
+        assertTrue(run.secondsUntil(() -> run.world.peer(0).statusWithDisputed().members().length == members) < 120);
+    }
+
     /** A world that records each time that a peer's users see a member fail. */
     private static final class Watched {
         final TinyWorld world;

@@ -1,5 +1,7 @@
 package egoist.protocol.members;
 
+import egoist.protocol.message.Ping;
+import egoist.protocol.message.Pong;
 import static egoist.protocol.members.MemberWorld.SECOND;
 import static egoist.protocol.members.MemberWorld.recipe;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -46,6 +48,127 @@ class MemberListTest {
         IntStream.range(0, 30).forEach(id -> world.churn(id, 150, 40, 0.5, end));
         world.run(200).secondsUntilListsAreRight(5, 90);
         assertEquals(1, world.parts());
+    }
+
+    private static boolean lists(MemberWorld world, int holder, int member) {
+        return Arrays.binarySearch(world.peer(holder).status().members(), member) >= 0;
+    }
+
+    private static int stranger(MemberWorld world, int to) {
+        return Arrays.stream(world.present())
+                .filter(id -> id != to && Arrays.binarySearch(world.peer(to).floodTargets(), id) < 0)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** After the longer pause, the others have forgotten the member. */
+    @ParameterizedTest
+    @ValueSource(ints = {120, 1_200})
+    void aNodeThatSleptThroughAMembersLastEntryNeitherKeepsNorRevivesIt(int seconds) {
+        MemberWorld world = MemberWorld.of("bitcoin", 20, seconds);
+        int dead = stranger(world, 0);
+        world.pause(0, seconds);
+        world.run(5).peer(dead).leave(true);
+        world.run(seconds - 5);
+        for (int second = 0; second < 60; second++) {
+            assertFalse(Arrays.stream(world.run(1).present()).anyMatch(id -> id != 0 && lists(world, id, dead)));
+        }
+        assertArrayEquals(NOBODY, world.withWrongLists());
+    }
+
+    @Test
+    void theSuspicionOfAMissedEntryConcernsTheOlderOneToo() {
+        MemberWorld world = MemberWorld.of("bitcoin", 20, 18);
+        int dead = stranger(world, 0);
+        Announcement known = entry(world, 0, dead);
+        world.cut = (one, other) -> one == 0 || other == 0;
+        world.peer(0)
+                .receive(1, new ListMessage.Suspicion(List.of(new Version(world.key(dead), known.epoch(), 1))));
+        assertFalse(lists(world.run(10), 0, dead));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aMemberBehindANatThatCrashesWithItsNeighboursIsFoundByItsWatcher(long seed) {
+        MemberWorld world = new MemberWorld(30, seed, recipe(BOUNDED));
+        world.hidden = id -> id == 5;
+        world.joinWithin(30, 10).run(90);
+        Arrays.stream(world.peer(5).floodTargets()).forEach(world::crash);
+        world.crash(5);
+        world.secondsUntilListsAreRight(5, 90);
+    }
+
+    @Test
+    void aMemberThatCrashesBeforeItsFirstLinkIsFoundByItsWatcher() {
+        MemberWorld world =
+                new MemberWorld(21, 19, recipe("bitcoin")).joinWithin(20, 10).run(60);
+        world.peer(0).receive(1, new Announcement(20, 1, 0, false, NOBODY, NOBODY, new boolean[0]));
+        assertTrue(lists(world.run(3), 7, 20));
+        world.secondsUntilListsAreRight(1, 25);
+    }
+
+    @Test
+    void membersBehindANatNeedNoRefutationsInAQuietOverlay() {
+        MemberWorld world = new MemberWorld(20, 20, recipe("bitcoin"));
+        world.hidden = id -> id % 2 == 1;
+        world.joinWithin(20, 10).run(900);
+        Arrays.stream(world.present())
+                .forEach(id -> assertEquals(0, entry(world, id, id).sequence()));
+    }
+
+    @Test
+    void aMemberThatCanSendButNotReceiveStaysFailedUntilItAnswers() {
+        MemberWorld world = MemberWorld.of(BOUNDED, 3, 21);
+        world.oneWay = (from, to) -> to == 2;
+        world.run(45);
+        for (int second = 0; second < 300; second++) {
+            assertFalse(lists(world.run(1), 0, 2) || lists(world, 1, 2));
+        }
+        world.oneWay = (from, to) -> false;
+        world.secondsUntilListsAreRight(1, 35);
+    }
+
+    @Test
+    void aReturnThatOneMemberSeesReachesTheOthersAtOnce() {
+        MemberWorld world = MemberWorld.of("bitcoin", 20, 22);
+        world.pause(7, 100);
+        world.run(99);
+        // The member answers pings, but sends nothing by itself that would tell anybody of its return.
+        world.listener = (from, to, message) -> {
+            if (to == 7 && message instanceof Ping ping) {
+                world.after(1_000, () -> world.peer(from).receive(7, new Pong(ping.sentMicros(), 0)));
+            }
+        };
+        world.pause(7, 100);
+        world.peer(0).receive(7, new Pong(world.now(), 0));
+        world.run(8);
+        Arrays.stream(world.present()).forEach(id -> assertTrue(lists(world, id, 7), "member " + id));
+    }
+
+    @Test
+    void aNeighbourWhoseKeepAlivesArriveDoesNotFailForLostDatagrams() {
+        MemberWorld world = MemberWorld.of("bitcoin", 2, 23);
+        world.loss = 1;
+        // Each refutation is lost too.
+        world.filter = message -> !(message instanceof ListMessage.Suspicion);
+        assertEquals(0, world.run(120).deaths());
+    }
+
+    @Test
+    void aVerdictWaitsForRefutationsThatMayBeQueuedBehindOthers() {
+        int members = 1 + 4 * Downloads.KEYS_PER_TICK;
+        MemberWorld world = new MemberWorld(members, 24, recipe("bitcoin"));
+        world.hidden = id -> id > 0;
+        world.join(0);
+        IntStream.range(1, members)
+                .forEach(id -> world.peer(0).receive(1, new Announcement(id, 1, 0, false, NOBODY, NOBODY, new boolean[0])));
+        List<Version> all = IntStream.range(1, members)
+                .mapToObj(id -> new Version(world.key(id), 1, 0))
+                .toList();
+        world.peer(0).receive(1, new ListMessage.Suspicion(all));
+        // A lone suspicion would wait for 27 s, and two pings. The queue of four requests adds 12 s.
+        assertEquals(0, world.run(38).deaths());
+        assertTrue(world.run(20).deaths() > 0);
     }
 
     @Test

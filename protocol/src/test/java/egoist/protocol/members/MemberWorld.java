@@ -1,5 +1,7 @@
 package egoist.protocol.members;
 
+import java.util.function.Predicate;
+import org.jgrapht.GraphTests;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.Bootstrap;
@@ -65,7 +67,12 @@ final class MemberWorld {
 
     final SplitMix64 random;
     Cut cut = (one, other) -> false;
+
+    /** Drops what one member sends to another. A connection then opens in neither direction, but an open one still carries the other. */
+    Cut oneWay = (from, to) -> false;
+
     Listener listener = (from, to, message) -> {};
+    Predicate<Message> filter = message -> true;
     IntPredicate hidden = id -> false;
     IntBinaryOperator delay;
     double loss;
@@ -81,12 +88,14 @@ final class MemberWorld {
     private final PriorityQueue<Event> queue = new PriorityQueue<>();
     private final @Nullable Host[] running;
     private final long[] keys;
+    private final long[] pausedUntil;
     private long now = START_MICROS;
     private long events;
 
     MemberWorld(int ids, long seed, PeerRecipe recipe) {
         this.random = new SplitMix64(seed);
         this.running = new Host[ids];
+        this.pausedUntil = new long[ids];
         this.keys = random.longs(ids).toArray();
         this.config = recipe.config().withRing(id -> keys[id]);
         double[] x = random.doubles(ids).toArray();
@@ -131,10 +140,27 @@ final class MemberWorld {
         running[id] = null;
     }
 
+    /** Freezes a member. Its timers wait, and what is sent to it meanwhile is lost. */
+    void pause(int id, long seconds) {
+        pausedUntil[id] = now + seconds * SECOND;
+    }
+
+    boolean isPaused(int id) {
+        return now < pausedUntil[id];
+    }
+
+    private boolean drops(int from, int to) {
+        return cut.separates(from, to) || oneWay.separates(from, to) || isPaused(to);
+    }
+
     /** Gives every node another policy, as a deployment does. */
     void deploy(PeerRecipe recipe) {
+        deploy(recipe, present());
+    }
+
+    void deploy(PeerRecipe recipe, int... members) {
         config = recipe.config().withRing(config.ring());
-        for (int id : present()) {
+        for (int id : members) {
             Objects.requireNonNull(running[id]).deployments++;
             peer(id).changePolicy(config.policy(), config.degree());
         }
@@ -248,6 +274,11 @@ final class MemberWorld {
         return new ConnectivityInspector<>(graph()).connectedSets().size();
     }
 
+    /** Returns whether a path leads from each member to each other one. */
+    boolean hasAllPaths() {
+        return GraphTests.isStronglyConnected(graph());
+    }
+
     /** Returns the mean delay of the shortest paths from the first hundred members, in milliseconds. */
     double meanDelay() {
         DijkstraShortestPath<Integer, DefaultWeightedEdge> paths = new DijkstraShortestPath<>(graph());
@@ -287,7 +318,9 @@ final class MemberWorld {
 
         private void later(long micros, Runnable input) {
             after(micros, () -> {
-                if (runs()) {
+                if (isPaused(id)) {
+                    later(pausedUntil[id] - now, input);
+                } else if (runs()) {
                     input.run();
                 }
             });
@@ -297,7 +330,7 @@ final class MemberWorld {
         public void send(int addressee, Message message) {
             int to = addressee == Bootstrap.ID ? anyContact() : addressee;
             assertTrue(addressee != id, "a message to the sender itself");
-            if (to < 0) {
+            if (to < 0 || !filter.test(message)) {
                 return;
             }
             listener.sent(id, to, message);
@@ -312,7 +345,7 @@ final class MemberWorld {
 
         private int anyContact() {
             int[] contacts = Arrays.stream(present())
-                    .filter(other -> other != id && !hidden.test(other) && !cut.separates(id, other))
+                    .filter(other -> other != id && !hidden.test(other) && !drops(id, other) && !drops(other, id))
                     .toArray();
             return contacts.length == 0 ? -1 : contacts[random.nextInt(contacts.length)];
         }
@@ -322,7 +355,7 @@ final class MemberWorld {
             if (hidden.test(id)) {
                 mappedMicros.put(to, now);
             }
-            if (far == null || cut.separates(id, to) || (loss > 0 && random.nextDouble() < loss)) {
+            if (far == null || drops(id, to) || (loss > 0 && random.nextDouble() < loss)) {
                 return;
             }
             if (!hidden.test(to) || now - far.mappedMicros.getOrDefault(id, 0L) < IDLE_MICROS || open(far) != null) {
@@ -338,7 +371,7 @@ final class MemberWorld {
         private void sendFrame(int to, Message message) {
             Host far = running[to];
             Connection connection = open(far);
-            if (far == null || cut.separates(id, to)) {
+            if (far == null || drops(id, to) || (connection == null && drops(to, id))) {
                 return;
             }
             if (connection == null && hidden.test(to)) {

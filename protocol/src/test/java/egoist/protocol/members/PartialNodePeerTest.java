@@ -1,5 +1,8 @@
 package egoist.protocol.members;
 
+import java.util.Comparator;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import static egoist.protocol.members.MemberWorld.SECOND;
 import static egoist.protocol.members.MemberWorld.recipe;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -153,6 +156,54 @@ class PartialNodePeerTest {
         assertTrue(surveys[1] <= surveys[0] / 20, Arrays.toString(surveys));
         assertEquals(1, world.parts());
         assertArrayEquals(new int[0], world.withWrongLists());
+    }
+
+    /** The server has each rank among the hashes of the ids, which elect the roots. The member that returns has the least of the others. */
+    @ParameterizedTest
+    @MethodSource("ranks")
+    void oneServerGivesEveryMemberBehindANatALinkWhateverTheOrderOfIds(int rank) {
+        MemberWorld world = new MemberWorld(31, rank, recipe(BOUNDED));
+        int[] byHash = IntStream.range(0, 31)
+                .boxed()
+                .sorted(Comparator.comparingLong(id -> SplitMix64.mix(world.key(id) + 1) >>> 1))
+                .mapToInt(Integer::intValue)
+                .toArray();
+        int server = byHash[rank];
+        int laptop = byHash[rank == 0 ? 1 : 0];
+        world.hidden = id -> id != server;
+        world.join(server);
+        IntStream.range(0, 31).filter(id -> id != server).forEach(id -> world.after(id * SECOND / 3, () -> world.join(id)));
+        assertTrue(world.run(10 + 5).hasAllPaths());
+        world.cut = (one, other) -> one == laptop || other == laptop;
+        world.run(120).cut = (one, other) -> false;
+        world.run(45);
+        for (int look = 0; look < 100; look++) {
+            assertTrue(world.run(5).hasAllPaths(), "look " + look);
+        }
+        assertArrayEquals(new int[0], world.withWrongLists());
+    }
+
+    static IntStream ranks() {
+        return IntStream.range(0, 31);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2, 0", "3, 1", "4, 1", "5, 8", "6, 8"})
+    void aDeploymentCostsNoPathAndTheMapShowsNoneAsMissing(long seed, int handshakeSeconds) {
+        MemberWorld world = MemberWorld.of("bitcoin", 20, seed);
+        world.handshakeMicros = handshakeSeconds * SECOND;
+        PartialNodePeer watching = world.peer(0);
+        watching.watchLinks();
+        world.run(2);
+        IntStream.range(0, 20).forEach(id -> world.after(id * SECOND * 3 / 4, () -> world.deploy(recipe(BOUNDED), id)));
+        for (int second = 0; second < 60; second++) {
+            watching.watchLinks();
+            assertTrue(world.run(1).hasAllPaths(), "second " + second);
+            Overlay shown = watching.countedLinks(world.present());
+            for (int id : world.present()) {
+                assertTrue(shown.degree(id) > 0, "member " + id + " in second " + second);
+            }
+        }
     }
 
     @Test
