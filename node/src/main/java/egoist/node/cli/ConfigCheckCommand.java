@@ -77,7 +77,7 @@ final class ConfigCheckCommand implements Callable<Integer> {
     private List<String> notes(NodeConfig config, List<Endpoint> reached) {
         return Stream.of(
                         options.warnings(),
-                        IgnoredSettings.underMetric(config),
+                        IgnoredSettings.of(config),
                         AddressNotes.of(config, reached),
                         DegreeNotes.of(config.recipe()),
                         SecurityNotes.of(config),

@@ -214,7 +214,7 @@ final class DeployCommand implements Callable<Integer> {
                 : "to undo it: " + command(before);
         out().println(undo); // first, because the operator may want to interrupt the wait
         RolloutReport report = await(deployment, start, overlay, limit);
-        report.print(out());
+        report.print(out(), improving(deployment, report, local.config()));
         String damage = waitSeconds > 0 ? report.damage().orElse(null) : null;
         if (damage != null) {
             say(damage);
@@ -222,6 +222,13 @@ final class DeployCommand implements Callable<Integer> {
         }
         boolean unfinished = !report.isComplete() && waitSeconds > 0;
         return report.hasFailures() || unfinished || damage != null ? ExitCodes.ERROR : ExitCodes.OK;
+    }
+
+    /** Returns the time until all members have had their turn and their epochs. A deployment's number is the time of its signing. */
+    private static Duration improving(Deployment deployment, RolloutReport report, NodeConfig config) {
+        Duration whole = Deployment.duration(report.document().path("members").size())
+                .plus(Rollout.improving(config.recipe().config()));
+        return whole.minusMillis(Math.max(0, System.currentTimeMillis() - deployment.number()));
     }
 
     private Deployment sign(LocalAuthority local, DeploymentPlan plan, Path data) throws IOException {
@@ -234,7 +241,7 @@ final class DeployCommand implements Callable<Integer> {
         return local.deploy(plan, data);
     }
 
-    /** Waits until the members have switched, and their links have settled. */
+    /** Waits until the members have switched, and have closed their old links. */
     private RolloutReport await(
             Deployment deployment, @Nullable JsonNode start, Supplier<JsonNode> overlay, Duration limit)
             throws InterruptedException {

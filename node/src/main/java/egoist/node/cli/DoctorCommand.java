@@ -62,7 +62,7 @@ final class DoctorCommand implements Callable<Integer> {
     /** Prints the findings, and returns the exit code. */
     private int examine(NodeConfig config) {
         List<Examination.Finding> findings = new ArrayList<>();
-        Stream.concat(IgnoredSettings.file(options).stream(), IgnoredSettings.underMetric(config).stream())
+        Stream.concat(IgnoredSettings.file(options).stream(), IgnoredSettings.of(config).stream())
                 .forEach(text -> findings.add(new Examination.Finding(Examination.Verdict.NOTE, "settings", text)));
         findings.addAll(new Examination(config, ClientOptions.timeout(timeoutSeconds)).findings());
         PrintWriter out = spec.commandLine().getOut();

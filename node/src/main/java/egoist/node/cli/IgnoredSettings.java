@@ -1,5 +1,6 @@
 package egoist.node.cli;
 
+import java.util.stream.Stream;
 import egoist.config.Setting;
 import egoist.node.config.ConfigSource;
 import egoist.node.config.NodeConfig;
@@ -10,16 +11,39 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Warns an operator of configuration that the node ignores. There are two cases:
+ * Warns an operator of configuration that the node ignores. There are three cases:
  *
  * <ul>
  *   <li>The working directory contains a file {@code node.yaml}, but the node does not read it. This happens if a flag
  *       or an environment variable sets the node's credentials or its data directory.
  *   <li>A setting applies only to delays, but the node rates its links by load or bandwidth.
+ *   <li>A setting applies only to the other kind of view.
  * </ul>
  */
 final class IgnoredSettings {
+    private static final String ONLY_FULL = "protocol\\.(ping|link-ping|ping-limit|indirect-probes|distant-members|patience"
+            + "|ignore-noise|smoothing-reset|steady-costs|keep-alive-donated|announce|announce-period|announce-change"
+            + "|flooding|flood-pacing|sync|two-way|audit-tolerance|path-probe|path-memory|repair|retry-links"
+            + "|decision-pause|orphans)";
+
+    private static final String ONLY_PARTIAL = "protocol\\.(view-size|shuffle)";
+
     private IgnoredSettings() {}
+
+    /** Returns the warnings of {@link #underMetric} and {@link #underView}. */
+    static List<String> of(NodeConfig config) {
+        return Stream.concat(underMetric(config).stream(), underView(config).stream()).toList();
+    }
+
+    /** Returns a warning for each setting that only the other kind of view uses. */
+    static List<String> underView(NodeConfig config) {
+        boolean partial = config.recipe().hasPartialView();
+        return config.settings().stream()
+                .filter(setting -> !setting.origin().isDefault() && setting.path().matches(partial ? ONLY_FULL : ONLY_PARTIAL))
+                .map(setting -> "'" + setting.path() + ": " + setting.value() + "' is ignored: it applies only to "
+                        + (partial ? "full" : "partial") + " views")
+                .toList();
+    }
 
     /** Returns a warning if the command skips the file in the working directory. */
     static List<String> file(ConfigOptions options) {

@@ -71,7 +71,7 @@ final class RunOptions {
         StartConfig first = read.get();
         NodeConfig config = DeployedConfig.stored(first.config());
         options.warnings().forEach(warning -> err.println("egoist node: " + warning));
-        IgnoredSettings.underMetric(config).forEach(warning -> err.println("egoist node: " + warning));
+        IgnoredSettings.of(config).forEach(warning -> err.println("egoist node: " + warning));
         DegreeNotes.of(config.recipe()).forEach(warning -> err.println("egoist node: " + warning));
         SecretModes.restrict(config)
                 .forEach(file -> err.println("egoist node: " + file + " was open to every user, and is private again"));

@@ -1,5 +1,6 @@
 package egoist.node.client;
 
+import java.time.Duration;
 import egoist.cli.Terminal;
 import egoist.config.ErrorWording;
 import egoist.node.identity.Deployment;
@@ -34,7 +35,7 @@ public record RolloutReport(
         OWN_SETTINGS(
                 "keep their own settings",
                 "Such a member follows once its operator removes that setting; 'egoist node config show --origin' there"
-                        + " shows where it is. A node that a Java program has started never follows."),
+                        + " shows where it is. A policy that needs a full view is not followed with a partial one. A node that a Java program has started never follows."),
         FAILED("cannot run it", "'egoist node status' on such a member gives the reason."),
         WAITING("not switched yet", "'egoist node deploy --check' shows this report again."),
         CUT_OFF("out of reach since it was signed", "Unless they have failed, it has cut them off."),
@@ -128,8 +129,12 @@ public record RolloutReport(
                 + ErrorWording.count(document.path("members").size(), "member") + " switched";
     }
 
-    /** Prints the members by their state, and the cost of paths. */
-    public void print(PrintWriter out) {
+    /**
+     * Prints the members by their state, and the cost of paths.
+     *
+     * @param improving the time for which the new policy may still improve its links; 0 or less once it has had its epochs
+     */
+    public void print(PrintWriter out, Duration improving) {
         for (Group group : Group.values()) {
             String names = members(group).stream()
                     .map(member -> name(member) + remark(member, group))
@@ -141,7 +146,14 @@ public record RolloutReport(
                 Terminal.say(out, "  " + group.advice);
             }
         }
-        Terminal.say(out, "mean path cost: " + costs());
+        boolean settled = document.has("settledCost") || improving.compareTo(Duration.ZERO) <= 0;
+        Terminal.say(out, "mean path cost: " + costs(settled));
+        if (!settled && isComplete()) {
+            Terminal.say(
+                    out,
+                    "  The links are still settling. Run 'egoist node deploy --check' in "
+                            + ErrorWording.count(improving.toMinutes() + 1, "minute") + ".");
+        }
     }
 
     private String remark(JsonNode member, Group group) {
@@ -171,12 +183,17 @@ public record RolloutReport(
         return own.isEmpty() ? "set by its program" : String.join(", ", own);
     }
 
-    private String costs() {
+    private String costs(boolean settled) {
         long before = deployment.costBefore().orElse(0);
         long now = document.path("meanCost").asLong(0);
         long missing = document.path("missingPaths").asLong(0);
         String text = cost(before) + " before, " + cost(now) + " now"
                 + (document.path("metric").asString().equals("delay") ? ", one way" : "");
+        long judged = document.path("settledCost").asLong(0);
+        if (before > 0 && judged > 0) { // later crashes and joins change only the present cost
+            String lack = missing > 0 ? " with " + ErrorWording.count(missing, "path") + " missing" : "";
+            return text + lack + "; " + cost(judged) + " when it had settled" + change(before, judged, "");
+        }
         if (!isComplete()) {
             return text + ", while members are still to switch";
         }
@@ -188,9 +205,11 @@ public record RolloutReport(
                 || members(Group.SWITCHED).stream().anyMatch(RolloutReport::isSilent)) {
             return text + ", without the members that are out of reach";
         }
-        return before > 0 && now > 0
-                ? text + String.format(Locale.ROOT, " (%+.1f %%)", 100.0 * (now - before) / before)
-                : text;
+        return before > 0 && now > 0 ? text + change(before, now, settled ? "" : " so far") : text;
+    }
+
+    private static String change(long before, long after, String remark) {
+        return String.format(Locale.ROOT, " (%+.1f %%%s)", 100.0 * (after - before) / before, remark);
     }
 
     private String cost(long thousandths) {

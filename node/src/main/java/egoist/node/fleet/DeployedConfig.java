@@ -1,5 +1,7 @@
 package egoist.node.fleet;
 
+import egoist.protocol.PartialViewNeeds;
+import egoist.cli.UserError;
 import egoist.config.Checked;
 import egoist.config.GivenSetting;
 import egoist.config.Origin;
@@ -72,7 +74,8 @@ public final class DeployedConfig {
     }
 
     /**
-     * Returns a configuration with the settings of a deployment.
+     * Returns a configuration with the settings of a deployment. Of one from before a switch to partial views, only k
+     * applies if its policy needs a full view.
      *
      * @throws IllegalArgumentException if this version cannot run them
      */
@@ -80,12 +83,22 @@ public final class DeployedConfig {
         if (deployment == null) {
             return config;
         }
-        boolean policy = follows(config, "policy");
+        boolean policy = follows(config, "policy") && !(config.recipe().hasPartialView() && needsFullView(deployment.links()));
         boolean degree = follows(config, "k");
         NodeConfig deployed = read(deployment, policy, config.recipe());
         NodeConfig result = config.withLinks(policy ? deployed : config, degree ? deployed : config);
         result.recipe().config();
         return result;
+    }
+
+    /** Returns whether a deployment has a built-in policy that cannot run with a partial view. */
+    static boolean needsFullView(LinkSettings links) {
+        try {
+            PeerRecipe recipe = DeploymentPlan.read(DeploymentPlan.flagsOf(links));
+            return PartialViewNeeds.refusal(recipe.config().policy()).isPresent();
+        } catch (UserError e) {
+            return false; // no view can run it, which the caller reports
+        }
     }
 
     /**

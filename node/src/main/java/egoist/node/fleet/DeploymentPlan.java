@@ -45,7 +45,7 @@ public final class DeploymentPlan {
                 .valueStream()
                 .filter(member -> member.path("alive").asBoolean())
                 .toList();
-        Map<String, String> present = previous == null ? commonest() : flagsOf(previous.links());
+        Map<String, String> present = previous == null || isRuledOut(previous) ? commonest() : flagsOf(previous.links());
         Map<String, String> chosen = new TreeMap<>(present);
         chosen.putAll(flags);
         if (!chosen.containsKey("policy") || !chosen.containsKey("k")) {
@@ -55,6 +55,10 @@ public final class DeploymentPlan {
         this.before = readIfKnown(previous == null || isFollowed(previous) ? present : commonest());
     }
 
+    private boolean isRuledOut(Deployment deployment) {
+        return overlay.path("view").asString("").equals("partial") && DeployedConfig.needsFullView(deployment.links());
+    }
+
     /** Returns whether a deployment has taken effect, rather than being under way or having failed. */
     private boolean isFollowed(Deployment deployment) {
         return running.stream()
@@ -62,7 +66,7 @@ public final class DeploymentPlan {
                         && member.path("stage").asString("").matches("switched|own-settings"));
     }
 
-    private static Map<String, String> flagsOf(LinkSettings links) {
+    static Map<String, String> flagsOf(LinkSettings links) {
         return Map.of("policy", links.policy().yaml(), "k", String.valueOf(links.degree()));
     }
 

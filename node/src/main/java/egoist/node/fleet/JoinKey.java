@@ -111,6 +111,9 @@ public final class JoinKey {
                 "the token has been used already, by another machine or in another folder, and it works only once";
             case EXPIRED ->
                 "the token expired at " + ticket.expiry() + ", and this machine's clock says " + Instant.now();
+            case WRONG_VIEW ->
+                "the overlay has switched to " + (answer.getPartialView() ? "partial" : "full")
+                        + " views since the token was made, so nothing has changed";
             default -> "the token was withdrawn, by the authority or by the use of a later token for " + ticket.name();
         };
         String options = "--for " + ticket.name() + (ticket.terms().guestUntil() == null ? "" : " --days DAYS");

@@ -109,7 +109,8 @@ public final class LinkSetup {
         if (!chosen(NodeFormat.VIEW).orElse(view).equals(view)) {
             throw new UserError(
                     "the token's overlay has " + view + " views, and its members refuse a node with another view:"
-                            + " omit --view, or remove protocol.view from this node's file");
+                            + " omit --view, or remove protocol.view from this node's file. If the overlay has switched"
+ + " since the token was made, get a new one from 'egoist node invite'");
         }
         if (!inviter.values().isEmpty()) {
             inherit(inviter);

@@ -50,11 +50,11 @@ public final class MemberCalls implements JoinKey.Authority {
         private @Nullable Redemption decision;
         private boolean unanswered;
         private boolean cannotSign;
-        private @Nullable Redemption wrongClock;
+        private @Nullable Redemption mismatch;
         private boolean mayHaveArrived;
     }
 
-    /** @param config supplies the HTTP proxy and the local address to call from */
+    /** @param config supplies the view, the HTTP proxy and the local address to call from */
     public MemberCalls(
             Invitation.OneOff token,
             String overlay,
@@ -87,8 +87,8 @@ public final class MemberCalls implements JoinKey.Authority {
                 }
                 // A refusal lets the caller delete its key, which the authority may have admitted through another call.
                 mayHaveArrived |= round.mayHaveArrived;
-                if (round.wrongClock != null && !mayHaveArrived) {
-                    return round.wrongClock;
+                if (round.mismatch != null && !mayHaveArrived) {
+                    return round.mismatch;
                 }
                 if (System.nanoTime() - end > 0) {
                     throw new UserError(
@@ -136,13 +136,14 @@ public final class MemberCalls implements JoinKey.Authority {
                         tls,
                         request.message().toBuilder()
                                 .setWallMillis(System.currentTimeMillis())
+.setPartialView(config.recipe().hasPartialView())
                                 .build());
                 switch (answer.getOutcome()) {
                     case ADMITTED, USED, EXPIRED, WITHDRAWN, KEPT, NOT_A_MEMBER -> round.decision = answer;
-                    case WRONG_CLOCK -> {
-                        round.wrongClock = answer;
+                    case WRONG_CLOCK, WRONG_VIEW -> {
+                        round.mismatch = answer;
                         round.mayHaveArrived = earlier;
-                        round.failures.add(called + "its clock differs from this machine's");
+                        round.failures.add(called + (answer.getOutcome() == Redemption.Outcome.WRONG_CLOCK ? "its clock differs from this machine's" : "its view differs from the token's"));
                     }
                     case FAILED -> round.cannotSign = true;
                     case UNANSWERED, UNRECOGNIZED -> round.unanswered = true;

@@ -1,5 +1,7 @@
 package egoist.node.http;
 
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.address.AdminClientNames;
 import egoist.node.identity.Deployment;
@@ -10,7 +12,6 @@ import egoist.node.view.Rollout;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -21,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  * chart also marks each crash of a member, and each time that {@code egoist node deploy} changed the members' neighbour
  * selection policy.
  *
- * <p>A deployment is judged once, when it has settled, and only if the members are still those that it found. A mean over
+ * <p>A deployment gets its {@link Verdict} only among the members that it found. A mean over
  * other members would credit it with the effect of a crash or a join.
  *
  * <p>Each sample requires the best paths between all pairs of members, which is expensive. Samples are therefore less
@@ -35,13 +36,19 @@ final class CostHistory {
     private static final long WATCHED_PERIOD_MILLIS = 2_000;
     private static final long IDLE_PERIOD_MILLIS = 10_000;
 
+    /** The chart draws no line across a longer time without samples. */
+    private static final int MISSED_PERIODS = 3;
+
     /** A browser may run the timers of a hidden tab only once a minute. */
     private static final long WATCH_MILLIS = 90_000;
 
     /** A node gets a deployment late if it joins or is cut off. It then sees members appear at about the same time. */
     private static final long QUIET_BEFORE_MILLIS = 5_000;
 
+    private record Judged(long number, long cost) {}
+
     private final NodeView view;
+    private final Duration improving;
 
     @GuardedBy("this")
     private final Deque<ObjectNode> samples = new ArrayDeque<>();
@@ -50,9 +57,11 @@ final class CostHistory {
     private final Deque<ObjectNode> marks = new ArrayDeque<>();
 
     private volatile long askedMillis;
+    private volatile @Nullable Judged judged;
 
     // Only the thread that calls look uses these.
     private long sampledMillis;
+    private long sampledPeriodMillis;
     private long deployed;
     /** Since when no member is still to switch to the latest deployment. */
     private long completeMillis = Long.MAX_VALUE;
@@ -60,11 +69,13 @@ final class CostHistory {
     private Set<String> alive = Set.of();
     private Set<String> running = Set.of();
     private long membersChangedMillis;
-    private boolean sameMembers;
-    private OptionalLong costAfter = OptionalLong.empty();
+    private Verdict verdict = new Verdict();
 
-    CostHistory(NodeView view) {
+    /** @param improving the result of {@link Rollout#improving} */
+    CostHistory(NodeView view, Duration improving) {
         this.view = view;
+        this.improving = improving;
+        verdict.membersChanged(); // a deployment from before this run has found other members
         Deployment stored = view.rollout().latest();
         this.deployed = stored == null ? 0 : stored.number();
     }
@@ -78,14 +89,26 @@ final class CostHistory {
         compareMembers(overlay, nowMillis);
         markDeployment(nowMillis);
         markCrashes(nowMillis);
+        DeploymentPage.Progress progress = DeploymentPage.progress(view.rollout(), deployed, overlay);
+        completeMillis = progress.waiting() > 0 ? Long.MAX_VALUE : Math.min(completeMillis, nowMillis);
+        verdict.passed(nowMillis);
+        if (verdict.isFinal()) {
+            judged = new Judged(deployed, verdict.cost().orElseThrow());
+        }
         boolean watched = Math.abs(nowMillis - askedMillis) < WATCH_MILLIS;
         long size = alive.size();
         long period = watched ? Math.max(WATCHED_PERIOD_MILLIS, size * size / 10) : IDLE_PERIOD_MILLIS;
         if (nowMillis - sampledMillis >= period && (watched || size <= SMALL_OVERLAY) && view.knowsAllLinks()) {
-            sampledMillis = nowMillis;
             ObjectNode sample = at(nowMillis);
+            if (nowMillis - sampledMillis > MISSED_PERIODS * Math.max(period, sampledPeriodMillis)) {
+                sample.put("afterGap", true);
+            }
+            sampledMillis = nowMillis;
+            sampledPeriodMillis = period;
             DeploymentPage.cost(sample, view, overlay);
-            addProgress(sample, overlay, nowMillis);
+            if (deployed != 0) {
+                addProgress(sample, progress, nowMillis);
+            }
             addSample(sample);
         }
     }
@@ -94,30 +117,36 @@ final class CostHistory {
         Set<String> now = DeploymentPage.running(overlay);
         if (!running.isEmpty() && !running.equals(now)) {
             membersChangedMillis = nowMillis;
-            sameMembers = false;
+            verdict.membersChanged();
         }
         running = now;
     }
 
-    /** Tells how far the latest deployment is. Until it has settled, the cost is that of a mix of old and new links. */
-    private void addProgress(ObjectNode sample, OverlaySnapshot overlay, long nowMillis) {
-        if (deployed == 0) {
-            return;
-        }
-        DeploymentPage.Progress progress = DeploymentPage.progress(view.rollout(), deployed, overlay);
-        completeMillis = progress.waiting() > 0 ? Long.MAX_VALUE : Math.min(completeMillis, nowMillis);
-        boolean settled = nowMillis - completeMillis >= Rollout.SETTLING.toMillis();
+    /** Tells how far the latest deployment is. Right after the last switch, the cost is that of a mix of old and new links. */
+    private void addProgress(ObjectNode sample, DeploymentPage.Progress progress, long nowMillis) {
+        long sinceComplete = nowMillis - completeMillis;
+        boolean settled = sinceComplete >= improving.toMillis();
         boolean hasAllPaths =
                 sample.has("meanCost") && sample.path("missingPaths").asLong() == 0;
-        if (costAfter.isEmpty() && settled && sameMembers && hasAllPaths) {
-            costAfter = OptionalLong.of(sample.path("meanCost").asLong());
+        if (sinceComplete >= Rollout.SETTLING.toMillis() && hasAllPaths) {
+            verdict.sampled(nowMillis, sample.path("meanCost").asLong(), settled);
         }
         ObjectNode state = sample.putObject("deployment")
                 .put("running", progress.running())
                 .put("switched", progress.switched())
+                .put("waiting", progress.waiting())
                 .put("settled", settled)
-                .put("sameMembers", sameMembers);
-        costAfter.ifPresent(cost -> state.put("costAfter", cost));
+                .put("final", verdict.isFinal())
+                .put("sameMembers", !verdict.isInterrupted());
+        verdict.cost().ifPresent(cost -> state.put("costAfter", cost));
+    }
+
+    /** Adds the final verdict to the document {@code /v1/deployment}, if it is about that document's deployment. */
+    ObjectNode withVerdict(ObjectNode deployment) {
+        Judged last = judged;
+        return last != null && last.number == deployment.path("number").asLong()
+                ? deployment.put("settledCost", last.cost)
+                : deployment;
     }
 
     private void markDeployment(long nowMillis) {
@@ -125,8 +154,10 @@ final class CostHistory {
         if (latest != null && latest.number() != deployed) {
             deployed = latest.number();
             completeMillis = Long.MAX_VALUE;
-            sameMembers = Math.abs(nowMillis - membersChangedMillis) > QUIET_BEFORE_MILLIS;
-            costAfter = OptionalLong.empty();
+            verdict = new Verdict();
+            if (Math.abs(nowMillis - membersChangedMillis) <= QUIET_BEFORE_MILLIS) {
+                verdict.membersChanged();
+            }
             ObjectNode mark = at(nowMillis)
                     .put("kind", "deployment")
                     .put("text", latest.links().words());

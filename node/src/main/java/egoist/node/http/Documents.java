@@ -1,5 +1,6 @@
 package egoist.node.http;
 
+import java.util.stream.LongStream;
 import egoist.config.Setting;
 import egoist.node.address.AdminClientNames;
 import egoist.node.identity.LinkSettings;
@@ -229,12 +230,29 @@ final class Documents {
             if (link.out()) {
                 neighbor.put("donated", link.donated());
             }
-            if (link.cost() >= 0) {
-                neighbor.put("cost", link.cost());
+            long cost = link.out() ? link.cost() : incomingCost(snapshot, link.peer());
+            if (cost >= 0) {
+                neighbor.put("cost", cost);
             }
             rule(neighbor, link.peer(), neighbor.path("name").asString(""));
         }
         return document;
+    }
+
+    /**
+     * Returns the cost that the map shows for another member's link to this node, or -1. With a partial view, this node's own
+     * measurement of the delay serves until it has asked that member.
+     */
+    private long incomingCost(OverlaySnapshot snapshot, String member) {
+        int from = snapshot.position(member);
+        int self = snapshot.position(view.status().id());
+        LongStream stated = from < 0
+                ? LongStream.empty()
+                : snapshot.links(from).stream().filter(arc -> arc.to() == self).mapToLong(OverlaySnapshot.Arc::cost);
+        LongStream measured = view.members().stream()
+                .filter(one -> view.hasPartialView() && one.id().equals(member))
+                .mapToLong(Member::cost);
+        return LongStream.concat(stated, measured).findFirst().orElse(-1);
     }
 
     /** Adds the operator's exclusion or bias for links to a node, if there is one. */

@@ -119,7 +119,7 @@ final class Router {
         pages.put("/v1/status", query -> Reply.json(messages.addTo(documents.status())));
         pages.put("/v1/members", query -> Reply.json(documents.members()));
         pages.put("/v1/revocations", query -> Reply.json(RevocationsPage.of(view)));
-        pages.put("/v1/deployment", query -> Reply.json(DeploymentPage.of(view)));
+        pages.put("/v1/deployment", query -> Reply.json(costs.withVerdict(DeploymentPage.of(view))));
         pages.put("/v1/neighbors", query -> Reply.json(documents.neighbors()));
         pages.put("/v1/rtt", this::rtt);
         pages.put("/v1/path", this::path);

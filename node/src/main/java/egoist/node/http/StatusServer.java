@@ -1,5 +1,6 @@
 package egoist.node.http;
 
+import egoist.node.view.Rollout;
 import com.sun.net.httpserver.HttpServer;
 import egoist.node.Endpoint;
 import egoist.node.monitor.EventFeed;
@@ -51,7 +52,7 @@ public final class StatusServer implements AutoCloseable {
             HttpServer server, NodeView view, About about, Token token, HostNames hosts, TopicEndpoints.Limits limits) {
         EventFeed feed = new EventFeed(FEED_CAPACITY);
         this.overlay = new SnapshotCache(view);
-        this.costs = new CostHistory(view);
+        this.costs = new CostHistory(view, Rollout.improving(about.peer()));
         OverlayWatch watch = new OverlayWatch(view, feed);
         this.server = server;
         this.metrics = new NodeMetrics(view, overlay, about, paths);

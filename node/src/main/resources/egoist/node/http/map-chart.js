@@ -3,7 +3,6 @@
 /* global Dom */
 window.CostChart = (() => {
   const MIN_SPAN_MS = 60000;
-  const MAX_GAP_MS = 100000; // a large overlay has no samples while no map is open
   const MARGIN = { left: 44, right: 12, top: 20, bottom: 22 };
   const UNITS = { "us": "ms", "kbit/s": "Mbit/s" };
   const element = id => document.getElementById(id);
@@ -31,18 +30,20 @@ window.CostChart = (() => {
   function progress(now, mark) {
     if (!mark) return "";
     if (now.at < mark.at) return "; a deployment has begun";
-    const { switched, running, settled } = now.deployment;
+    const { switched, running, waiting, settled } = now.deployment;
     return settled && switched === running ? "" : `; ${switched} of ${running} members have switched`
-      + (settled ? ", and the others keep their settings" : switched === running ? ", and their links are settling" : "");
+      + (switched === running ? ", and their links are settling" : waiting === 0 ? ", and the others keep their settings" : "");
   }
 
-  /** The effect of a deployment, which the node measures once. It is empty until the new links have settled. */
+  /** The effect of a deployment, which is final once the new links have settled. It is empty until all members have switched. */
   function verdict(now, mark, text) {
     if (!mark?.costBefore || now.at < mark.at) return "";
     const before = mark.costBefore, { costAfter, sameMembers } = now.deployment;
     if (costAfter === undefined) return sameMembers ? "" : "; the last deployment cannot be judged, because members came or went";
     const change = 100 * (costAfter - before) / before;
-    return `; the last deployment changed it from ${text(before)} to ${text(costAfter)} (${change < 0 ? "−" : "+"}${Math.abs(change).toFixed(1)} %)`;
+    const effect = `changed it from ${text(before)} to ${text(costAfter)} (${change < 0 ? "−" : "+"}${Math.abs(change).toFixed(1)} %)`;
+    if (now.deployment.final) return `; the last deployment ${effect}`;
+    return sameMembers ? `; the last deployment has ${effect} so far` : `; the last deployment had ${effect} when members came or went`;
   }
 
   /** The latest cost, and the effect of the latest deployment. */
@@ -95,7 +96,8 @@ window.CostChart = (() => {
     // Each kind has its own row of labels. A crash comes last, so that its dashes show even on a deployment's line.
     drawMarks(svg, marks.filter(mark => mark.kind === "deployment"), x, MARGIN.top - 8, width, bottom);
     drawMarks(svg, marks.filter(mark => mark.kind === "crash"), x, bottom - 6, width, bottom);
-    const joins = index => index > 0 && samples[index].at - samples[index - 1].at < MAX_GAP_MS;
+    const joins = index => index > 0 && !samples[index].afterGap
+      && history.samples[history.samples.indexOf(samples[index]) - 1] === samples[index - 1];
     const steps = samples.map((sample, index) => `${joins(index) ? "L" : "M"}${x(sample.at).toFixed(1)},${y(sample.meanCost).toFixed(1)}h0`);
     shape("path", { d: steps.join(""), class: "series" }, svg);
     for (const sample of samples.filter(one => one.missingPaths > 0)) {

@@ -55,6 +55,7 @@ window.EventList = (() => {
     const clock = new Date(event.at).toLocaleTimeString([], { hourCycle: "h23" });
     const words = sentence(event, about).replace(JAVA_ERROR, "an unexpected error occurred, which the node's log describes");
     item.append(Object.assign(document.createElement("time"), { dateTime: event.at, textContent: clock }), " " + words);
+    if (event.lost?.length) item.classList.add(event.gained?.length ? "swap" : "loss");
     if (PROBLEMS.includes(event.kind) && event.reason !== "departure") {
       item.classList.add("problem");
       item.dataset.group = [event.kind, event.reason, about, event.kind === "warning" || !about ? event.detail : ""].join("\n");

@@ -93,9 +93,10 @@ window.Traffic = (() => {
 
   function forwardRow(forward, streamWays, flows) {
     const ways = forward.protocol === "udp" ? flows.filter(flow => flow.role === "entry" && !flow.why.includes("pinned")) : streamWays;
-    const way = [forward, ...forward.fallbacks].map(one => wayTo(one, ways)).find(Boolean);
+    const known = [forward, ...forward.fallbacks].map(one => wayTo(one, ways)).filter(Boolean);
+    const way = known.find(one => !absent.has(one.to.id));
     const pinned = forward.direct ? "direct only" : forward.overlay ? "over the links only" : forward.via && `via ${forward.via} only`;
-    const how = pinned ? pinned : way ? route(way) : "not used recently";
+    const how = pinned ? pinned : way ? route(way) : known.length ? "no route to " + label(known[0].to) : "not used recently";
     const targets = [forward, ...forward.fallbacks].map(one => one.member + ":" + ports(forward, one.service));
     return [forward.listen, targets.join(" or "), (way && targets.length > 1 ? label(way.to) + ": " : "") + how];
   }
@@ -113,7 +114,8 @@ window.Traffic = (() => {
     const forwards = carried.forwards.map(one => forwardRow(one, carried.ways, carried.flows));
     if (carried.socks) forwards.push([carried.socks, "any member (SOCKS)", "best route"]);
     fill("forwards", forwards);
-    fill("routes", carried.measured.slice(0, MAX_ROWS).map(measuredRow), carried.measured.length, "first");
+    const routes = carried.measured.filter(one => !absent.has(one.to.id));
+    fill("routes", routes.slice(0, MAX_ROWS).map(measuredRow), routes.length, "first");
     const newest = open.sort((a, b) => b.number - a.number).slice(0, MAX_ROWS);
     fill("streams", newest.map(streamRow), open.length);
   }

@@ -1,6 +1,6 @@
 "use strict";
 /* The live map: asks /v1/graph, /v1/status and /v1/events, and draws. */
-/* global ChosenMembers, ChosenPath, Contact, CostChart, Dom, EventList, Layout, SortedTable, Traffic */
+/* global Choices, ChosenMembers, ChosenPath, Contact, CostChart, Dom, EventList, Layout, SortedTable, Traffic */
 (() => {
   const SVG = "http://www.w3.org/2000/svg";
   const FRESH_MS = 8000;
@@ -229,7 +229,13 @@
   function drawMessages(fitted, radius, lines, label) {
     const arrivals = new Map(spread.map(hop => [hop.to, hop.arrivalMicros]));
     const slowdown = SPREAD_MS / Math.max(1, ...arrivals.values());
-    const hops = spread.length ? spread : rates;
+    const known = spread.length ? spread : rates;
+    // On a small screen, the arrows of a large overlay would cover its links.
+    const usually = graph.nodes.length <= COSTS_UP_TO || element("map").clientWidth >= 500;
+    const shown = Choices.get("messages") ? Choices.get("messages") === "on" : usually;
+    const hops = shown ? known : [];
+    element("showMessages").checked = shown;
+    element("messageChoice").hidden &&= known.length === 0;
     for (const hop of hops) {
       const from = fitted.get(hop.from), to = fitted.get(hop.to);
       if (!from || !to) continue;
@@ -246,7 +252,7 @@
       }
     }
     element("messageKey").hidden = hops.length === 0;
-    element("spreadKey").hidden = spread.length === 0;
+    element("spreadKey").hidden = !shown || spread.length === 0;
   }
 
   /** When the message whose tree is drawn has reached a node, in words; empty if it has not. */
@@ -270,6 +276,9 @@
     counted = { at: now, partners: messages.partners };
   }
 
+  /** A route outlasts the members on it. */
+  const isUsable = way => [way.to, ...way.relays ?? []].every(member => byId.get(member.id)?.alive);
+
   /** The hops of the routes of streams and flows from this node, by "from to". The second of two hops takes the rest of the route's round trip. */
   function streamLegs(self) {
     const legs = new Map();
@@ -279,7 +288,7 @@
       return { ...one, rttMicros: micros, directMicros: micros };
     });
     const pinned = [...streams.streams, ...streams.flows].filter(one => one.why?.includes("pinned")).map(one => ({ ...one, directMicros: one.rttMicros }));
-    for (const way of [...pinned, ...chosen, ...streams.ways].filter(one => one.to.id !== self)) {
+    for (const way of [...pinned, ...chosen, ...streams.ways].filter(one => one.to.id !== self && isUsable(one))) {
       if (way.relays?.length > 1) {
         const members = [self, ...way.relays.map(relay => relay.id), way.to.id];
         members.slice(1).forEach((to, index) => add(members[index], to));
@@ -297,6 +306,7 @@
 
   /** The route of streams to a node in words. */
   function wayText(way) {
+    if (!isUsable(way)) return "streams have no route";
     const reach = (graph.nodes.find(node => node.id === way.to.id) || {}).reach;
     const via = way.relays?.map(relay => name(relay.id)).join(", ");
     if (reach === "by relay" || reach === "no relay") {
@@ -572,6 +582,10 @@
   }
 
   ChosenPath.onChange(() => ChosenPath.refresh(name).then(draw));
+  element("showMessages").addEventListener("change", ({ target }) => {
+    Choices.set("messages", target.checked ? "on" : "off");
+    draw();
+  });
   addEventListener("click", ({ target }) => {
     if (target.dataset.node) pick(target.dataset.node, target.dataset.end);
   });

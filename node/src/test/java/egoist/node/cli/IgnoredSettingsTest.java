@@ -31,6 +31,17 @@ class IgnoredSettingsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"partial, patience: 4, full", "partial, indirect-probes: 1, full", "full, view-size: 20, partial"})
+    void aSettingOfTheOtherViewIsNamed(String view, String setting, String other) {
+        for (String chosen : List.of(view, other)) {
+            List<String> settings = List.of("security.insecure=true", "protocol.view=" + chosen, "protocol." + setting.replace(": ", "="));
+            NodeConfig config = ConfigSource.valid(new NodeConfigReader(Map.of()).read(null, GivenSetting.sets(settings)));
+            String warning = "'protocol." + setting + "' is ignored: it applies only to " + other + " views";
+            assertEquals(chosen.equals(view) ? List.of(warning) : List.of(), IgnoredSettings.of(config));
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"5, true", "1, true", "5%, false", "500%, false", "0.05, false"})
     void aBareShareOfOneOrMoreCausesAWarning(String value, boolean warns) {
         List<String> settings = List.of("security.insecure=true", "protocol.announce-change=" + value);

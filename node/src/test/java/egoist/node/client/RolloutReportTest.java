@@ -1,5 +1,6 @@
 package egoist.node.client;
 
+import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -50,10 +51,26 @@ class RolloutReportTest {
         RolloutReport report = new RolloutReport(
                 SECOND, overlay(now, number, stage), before == null ? null : overlay(before, 1, "switched"));
         StringWriter text = new StringWriter();
-        report.print(new PrintWriter(text, true));
+        report.print(new PrintWriter(text, true), Duration.ZERO);
         assertTrue(text.toString().startsWith(line), text::toString);
         assertEquals(line.contains("out of reach"), text.toString().contains("without the members"), text::toString);
         assertEquals(damage, report.damage().isPresent());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "150, 0, '0.8 ms now, one way (-20.0 % so far) The links are still settling. Run ''egoist node deploy --check'' in 3 minutes.'",
+        "0, 0, '0.8 ms now, one way (-20.0 %)'",
+        "0, 700, '0.8 ms now, one way; 0.7 ms when it had settled (-30.0 %)'"
+    })
+    void theGainIsFinalOnlyWhenThePolicyHasHadItsEpochs(int secondsLeft, int settledCost, String end) {
+        ObjectNode now = overlay("alive", 2, "switched").put("meanCost", 800);
+        if (settledCost > 0) {
+            now.put("settledCost", settledCost);
+        }
+        StringWriter text = new StringWriter();
+        new RolloutReport(SECOND, now, null).print(new PrintWriter(text, true), Duration.ofSeconds(secondsLeft));
+        assertTrue(text.toString().replaceAll("\\s+", " ").strip().endsWith(end), text::toString);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package egoist.node.http;
 
+import java.time.Duration;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,8 +23,10 @@ import tools.jackson.databind.JsonNode;
 class CostHistoryTest {
     private static final long START = 1_800_000_000_000L;
 
+    private static final Duration IMPROVING = Duration.ofSeconds(120);
+
     private FakeNode node = FakeNode.ring(6);
-    private CostHistory history = new CostHistory(node);
+    private CostHistory history = new CostHistory(node, IMPROVING);
     private long now = START;
 
     private void pass(int seconds) {
@@ -61,7 +65,7 @@ class CostHistoryTest {
     @Test
     void marksNewDeploymentsAndCrashesOnce() {
         node.deploy(1, PeerRecipe.bestResponse(2), 5);
-        history = new CostHistory(node); // a restart with a stored deployment
+        history = new CostHistory(node, IMPROVING); // a restart with a stored deployment
         pass(2);
         node.deploy(2, PeerRecipe.bestResponse(4), 5);
         node.state(3, Member.State.FAILED);
@@ -90,8 +94,8 @@ class CostHistoryTest {
         node.report(3, 2, Stage.OWN_SETTINGS);
         assertEquals("3 of 5 false", progress(20));
         node.report(4, 2, Stage.SWITCHED);
-        assertEquals("4 of 5 false", progress(4));
-        assertEquals("4 of 5 true", progress(2));
+        assertEquals("4 of 5 false", progress(118));
+        assertEquals("4 of 5 true", progress(4));
 
         node.deploy(3, PeerRecipe.bestResponse(2), 5);
         IntStream.range(0, 5).forEach(member -> node.report(member, 3, Stage.SWITCHED));
@@ -114,7 +118,13 @@ class CostHistoryTest {
     void nothingThatHappensLaterChangesTheVerdict(long seed) {
         deployToAll(1);
         assertFalse(latestAfter(2).path("deployment").has("costAfter"), "it has not settled");
-        JsonNode cost = latestAfter(10).required("meanCost");
+        JsonNode early = latestAfter(60);
+        assertEquals(early.required("meanCost"), early.path("deployment").path("costAfter"));
+        assertFalse(early.path("deployment").required("final").asBoolean());
+        node.wire(0, List.of(1, 2, 3), 1_000);
+        JsonNode cost = latestAfter(110).required("meanCost");
+        assertNotEquals(early.path("meanCost"), cost);
+        assertEquals(cost, history.withVerdict(DeploymentPage.of(node)).required("settledCost"));
         Random random = new Random(seed);
         for (int step = 0; step < 20; step++) {
             int member = 1 + random.nextInt(5);
@@ -122,6 +132,30 @@ class CostHistoryTest {
             node.wire(member, List.of((member + 1) % 6), 1_000 + random.nextInt(50_000));
             assertEquals(cost, latestAfter(3).path("deployment").path("costAfter"));
         }
+    }
+
+    /** The crash changes the cost some time before it is detected, whether or not the links had settled by then. */
+    @ParameterizedTest
+    @ValueSource(ints = {60, 110})
+    void aCrashLeavesTheVerdictAtTheLastCostThatItCannotHaveAffected(int second) {
+        latestAfter(10);
+        deployToAll(1);
+        JsonNode cost = latestAfter(second).required("meanCost");
+        node.wire(2, List.of(4, 3), 900_000);
+        assertNotEquals(cost, latestAfter(25).path("deployment").required("costAfter"));
+        node.state(3, Member.State.FAILED);
+        JsonNode verdict = latestAfter(80).path("deployment");
+        assertEquals(cost, verdict.path("costAfter"));
+        assertFalse(verdict.required("final").asBoolean() || verdict.required("sameMembers").asBoolean());
+    }
+
+    @Test
+    void theFirstSampleAfterATimeWithoutAnyIsMarked() {
+        node = FakeNode.ring(60);
+        history = new CostHistory(node, IMPROVING);
+        assertFalse(latestAfter(10).has("afterGap"));
+        pass(120);
+        assertTrue(latestAfter(1).has("afterGap"));
     }
 
     /** The member goes that many seconds after the deployment has arrived. */
@@ -150,7 +184,7 @@ class CostHistoryTest {
     @Test
     void aLargeOverlayIsSampledOnlyWhileAMapIsOpen() {
         node = FakeNode.ring(60);
-        history = new CostHistory(node);
+        history = new CostHistory(node, IMPROVING);
         pass(30);
         assertEquals(0, samples().size());
         pass(10);

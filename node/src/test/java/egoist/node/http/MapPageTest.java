@@ -220,18 +220,54 @@ class MapPageTest {
                     "document.getElementById('chartNow').textContent === '12.3 ms; 3 of 4 members have switched'");
             node.report(3, 7, DeploymentState.Stage.SWITCHED);
             browser.await("document.getElementById('chartNow').textContent.includes('%')");
-            String verdict = "; the last deployment changed it from 16.0 ms to 12.3 ms (−22.9 %)";
-            assertEquals("12.3 ms" + verdict, text(browser, "chartNow"));
+            assertEquals(
+                    "12.3 ms; the last deployment has changed it from 16.0 ms to 12.3 ms (−22.9 %) so far;"
+                            + " 4 of 4 members have switched, and their links are settling",
+                    text(browser, "chartNow"));
             node.call(2, "<b>db");
             node.state(2, Member.State.FAILED);
             browser.await(
                     "document.querySelector('#chart .mark.crash title')?.textContent.endsWith('<b>db stopped answering')");
             node.wire(0, List.of(1, 3), 30_000);
             browser.await("!document.getElementById('chartNow').textContent.startsWith('12.3 ms')");
-            assertTrue(text(browser, "chartNow").endsWith(verdict), text(browser, "chartNow"));
+            assertTrue(text(browser, "chartNow").contains("cannot be judged"), text(browser, "chartNow"));
             assertTrue(
                     browser.value("document.documentElement.scrollWidth <= 390").asBoolean());
             browser.snapshot(SNAPSHOTS.resolve("chart.png"));
+            assertEquals(List.of(), browser.complaints);
+        }
+    }
+
+    @Test
+    void aCrashLooksLikeALossAndAPhoneShowsTheLinks() throws Exception {
+        Optional<Path> chromium = Browser.installed();
+        assumeTrue(chromium.isPresent(), "no Chromium on this machine");
+        FakeNode node = FakeNode.ring(20);
+        node.carry(2, 4);
+        node.streamRules(StreamRules.of("", "5432 -> n2:5432", "", "", StreamRules.Limits.USUAL));
+        About about = new About(
+                "1", List::of, AdminOperations.NONE, PeerRecipe.bestResponse(2).config());
+        try (StatusServer server = StatusServer.start(
+                        new Endpoint("127.0.0.1", 0), node, about, Token.keptIn(profile.resolve("token")));
+                Browser browser = Browser.start(chromium.get(), profile)) {
+            server.showSpread(List.of(new MessageHop(FakeNode.id(3), FakeNode.id(4), 10_000)));
+            // A phone of 390 pixels is this wide with text of 200 %.
+            browser.open("http://127.0.0.1:" + server.port() + "/", 195, 422, "light");
+            browser.await("document.querySelectorAll('path.link.stream').length === 2");
+            assertEquals(195, browser.value("document.documentElement.scrollWidth").asInt());
+            assertEquals(0, browser.value("document.querySelectorAll('path.message.link').length").asInt());
+            browser.value("document.getElementById('showMessages').click()");
+            browser.await("document.querySelectorAll('path.message.link').length === 1");
+
+            node.state(2, Member.State.FAILED);
+            node.wire(2, List.of(), 1_000);
+            node.tell(new NodeEvent(NodeEvent.Kind.WARNING, FakeNode.id(2), "stream-failed", "n2: Connection refused"));
+            browser.await("document.querySelectorAll('path.link.stream').length === 0");
+            assertEquals("127.0.0.1:5432|n2:5432|no route to n2 (failed)", rows(browser, "forwards"));
+            browser.await("document.querySelector('#events .wiring.loss') && document.querySelector('#events .warning')");
+            assertEquals(
+                    " n2: Connection refused",
+                    browser.value("document.querySelector('#events .warning').lastChild.textContent").asString());
             assertEquals(List.of(), browser.complaints);
         }
     }

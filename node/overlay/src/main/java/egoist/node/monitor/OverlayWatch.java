@@ -44,9 +44,11 @@ public final class OverlayWatch implements NodeListener {
         String name = known.isEmpty() ? name(event.peer()) : known;
         String about = name.isEmpty() ? "" : " " + name;
         String why = event.reason().isEmpty() ? "" : " (" + event.reason() + ")";
-        String detail = event.detail().isEmpty() ? "" : ": " + event.detail();
+        // Some details begin with the member's name, because they are also shown alone.
+        String said = event.detail().startsWith(name + ": ") ? event.detail().substring(name.length() + 2) : event.detail();
+        String detail = said.isEmpty() ? "" : ": " + said;
         String text = event.kind().label() + about + why + detail;
-        feed.add(Instant.now(), event, name, text);
+        feed.add(Instant.now(), new NodeEvent(event.kind(), event.peer(), event.reason(), said), name, text);
     }
 
     /** Returns the name of the member at an address. It is empty if there is none, or if members behind NATs share it. */

@@ -101,7 +101,8 @@ record ConnectionDispatch(
                 socket,
                 renewals,
                 new HelloClocks(
-                        base.context.clock(), base.context.settings().limits().clockSkew()));
+                        base.context.clock(), base.context.settings().limits().clockSkew()),
+                base.context.hasPartialView());
     }
 
     @Override

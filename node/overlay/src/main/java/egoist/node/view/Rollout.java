@@ -1,5 +1,7 @@
 package egoist.node.view;
 
+import egoist.protocol.PeerConfig;
+import java.time.temporal.ChronoUnit;
 import egoist.node.identity.Deployment;
 import egoist.node.identity.LinkSettings;
 import egoist.node.wire.DeploymentState;
@@ -19,7 +21,15 @@ public record Rollout(@Nullable Deployment latest, List<Member> members) {
     /** The time in which the last member to switch closes its old links, and announces that. */
     public static final Duration SETTLING = Duration.ofSeconds(4);
 
+    /** A policy may wait for over an epoch after the switch, and then improves its links in two more. */
+    private static final int SETTLING_EPOCHS = 4;
+
     static final Rollout NONE = new Rollout(null, List.of());
+
+    /** Returns the time after the last member's switch in which the new policy's links still improve. */
+    public static Duration improving(PeerConfig config) {
+        return SETTLING.plus(SETTLING_EPOCHS * config.rewiring().epochMicros(), ChronoUnit.MICROS);
+    }
 
     /**
      * What one member has last published about itself.

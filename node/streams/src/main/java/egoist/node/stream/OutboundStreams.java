@@ -379,7 +379,8 @@ final class OutboundStreams {
         if (outcome == Outcome.LOST || outcome == Outcome.DENIED) {
             boolean exitRuns = !client.stream().isEndedByExit() && names.isAlive(exit) && !context.denies(exit);
             String reason = exitRuns && !line.route().isDirect() ? "relay-lost" : "exit-lost";
-            String text = "the connection to " + label + " broke and could not be resumed, " + reason
+            String text = "the connection to " + label + " broke and could not be resumed, because "
+                    + (reason.equals("relay-lost") ? "its relay was lost" : "that member was lost or has ended it")
                     + names.replacement(to.member())
                             .map(advice -> "; " + advice)
                             .orElse("");

@@ -42,7 +42,7 @@ public final class JoinCall {
     }
 
     /** Answers the machine whose ticket has ended a handshake. */
-    public static void answer(SSLSocket socket, RenewalExchange renewals, HelloClocks clocks) throws IOException {
+    public static void answer(SSLSocket socket, RenewalExchange renewals, HelloClocks clocks, boolean partialView) throws IOException {
         Redemption request = read(socket);
         try {
             byte[] shown = socket.getSession().getPeerCertificates()[0].getEncoded();
@@ -56,6 +56,15 @@ public final class JoinCall {
                         Redemption.newBuilder()
                                 .setOutcome(Redemption.Outcome.WRONG_CLOCK)
                                 .setWallMillis(clocks.clock().wallMillis())
+                                .build());
+                return;
+            }
+            if (request.hasPartialView() && request.getPartialView() != partialView) {
+                write(
+                        socket,
+                        Redemption.newBuilder()
+                                .setOutcome(Redemption.Outcome.WRONG_VIEW)
+                                .setPartialView(partialView)
                                 .build());
                 return;
             }
