@@ -333,6 +333,25 @@ class PartialViewTest {
         await("the end of the warning", () -> !saysSo.getAsBoolean());
     }
 
+    /** Its only contact has answered over TCP alone for a while, and then all contact ends. */
+    @Test
+    void aNodeThatHasLostItsNeighboursDoesNotBlameUdp() throws Exception {
+        List<Node> nodes = start(3);
+        Node lonely = nodes.get(2);
+        overlay.muted.add(lonely.endpoint());
+        await("an answer over TCP", () -> lonely.members().stream().anyMatch(member -> member.probedBy().equals("tcp")));
+        nodes.subList(0, 2).forEach(other -> overlay.cut(lonely.endpoint(), other.endpoint()));
+        overlay.muted.clear();
+        long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+        BooleanSupplier quiet = () -> {
+            assertFalse(lonely.problems().stream().anyMatch(problem -> problem.text().startsWith("UDP is blocked")));
+            return System.nanoTime() - end > 0;
+        };
+        await("the end of the outage", quiet);
+        overlay.heal();
+        await("the return", () -> quiet.getAsBoolean() && overlay.whole());
+    }
+
     @Test
     void aPartitionHealsAndTheRecordsThatChangedMeanwhileArrive() throws Exception {
         List<Node> nodes = start(6);

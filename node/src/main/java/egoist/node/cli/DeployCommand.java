@@ -224,11 +224,16 @@ final class DeployCommand implements Callable<Integer> {
         return report.hasFailures() || unfinished || damage != null ? ExitCodes.ERROR : ExitCodes.OK;
     }
 
-    /** Returns the time until all members have had their turn and their epochs. A deployment's number is the time of its signing. */
+    /** Returns the time until all members have had their turn and their epochs. A deployment's number is the time of its
+ * signing, unless an earlier one was signed with a clock that was ahead. */
     private static Duration improving(Deployment deployment, RolloutReport report, NodeConfig config) {
         Duration whole = Deployment.duration(report.document().path("members").size())
                 .plus(Rollout.improving(config.recipe().config()));
-        return whole.minusMillis(Math.max(0, System.currentTimeMillis() - deployment.number()));
+        long ageMillis = System.currentTimeMillis() - deployment.number();
+        if (ageMillis < 0) {
+            return report.start() == null ? Duration.ZERO : whole;
+        }
+        return whole.minusMillis(ageMillis);
     }
 
     private Deployment sign(LocalAuthority local, DeploymentPlan plan, Path data) throws IOException {

@@ -347,6 +347,23 @@ class OneOffTokenTest extends InvitingMachines {
     }
 
     @Test
+    void aTokenFromBeforeASwitchOfViewsIsRefusedAndNotUsedUp() throws Exception {
+        String token = invite("server", "--name=server", "--for=laptop");
+        Path file = directory.resolve("server/node.yaml");
+        String full = Files.readString(file);
+        Files.writeString(file, full.replaceAll("(?m)^policy:.*\n", "") + "\nprotocol.view: partial\n");
+        Node switched = start("server");
+        CommandRun refused = run("join", "laptop", token);
+        assertRefused(refused, "has switched to partial views");
+        assertRefused(refused, "invite --for laptop");
+        assertFalse(Files.exists(directory.resolve("laptop")));
+        switched.close();
+        Files.writeString(file, full);
+        start("server");
+        join("another", token);
+    }
+
+    @Test
     void aJoinThatFailsAfterTheRedemptionSaysWhatHasChanged() throws Exception {
         String first = invite("server", "--name=server", "--for=garden");
         start("server");

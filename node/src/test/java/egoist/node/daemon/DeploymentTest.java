@@ -70,6 +70,21 @@ class DeploymentTest extends RunningMachines {
     }
 
     @Test
+    void aSwitchToPartialViewsKeepsTheDeployedKWithoutAWarning() throws Exception {
+        found();
+        deploy("--policy=balanced-best-response", "--k=4").ends(0);
+        stop("server");
+        Files.writeString(
+                file("server"),
+                Files.readString(file("server")).replaceAll("(?m)^policy:.*\n", "") + "\nprotocol.view: partial\n");
+        at("server", "config check").has("bounded-best-response on delay, k 4");
+        start("server");
+        Run status = at("server", "status").has("bounded-best-response on delay, k 4");
+        assertFalse(status.text().contains("cannot follow"), status.text());
+        deploy("--k=8").ends(0).has("bounded-best-response, k 8", "switched: server");
+    }
+
+    @Test
     void aRepeatedJoinDoesNotBlameTheMembersFileForADeployment() throws Exception {
         String first =
                 at("server", "invite", "--name=server", "--for=laptop").ends(0).text();

@@ -264,7 +264,7 @@ class MapPageTest {
             node.tell(new NodeEvent(NodeEvent.Kind.WARNING, FakeNode.id(2), "stream-failed", "n2: Connection refused"));
             browser.await("document.querySelectorAll('path.link.stream').length === 0");
             assertEquals("127.0.0.1:5432|n2:5432|no route to n2 (failed)", rows(browser, "forwards"));
-            browser.await("document.querySelector('#events .wiring.loss') && document.querySelector('#events .warning')");
+            browser.await("document.querySelectorAll('#events .wiring.loss, #events .warning').length === 2");
             assertEquals(
                     " n2: Connection refused",
                     browser.value("document.querySelector('#events .warning').lastChild.textContent").asString());

@@ -1,5 +1,7 @@
 package egoist.protocol.members;
 
+import egoist.protocol.policy.runtime.PolicyDecorator;
+import egoist.protocol.policy.runtime.SoftLimit;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import egoist.protocol.message.ViewMessage.SurveyReply;
@@ -192,14 +194,16 @@ final class HostedPartialPeer {
                 || (message instanceof BriefReply brief && !brief.room());
     }
 
-    /** Nobody can donate a link to a member behind a NAT, so a peer that all refuse must donate one itself. */
+    /** Nobody can donate a link to a member behind a NAT, so a peer that a soft limit keeps out must donate one itself. */
     private void insistIfShutOut() {
         if (self.neighbours.length > 0) {
             full = NOBODY;
         }
         shutOutTicks = full == NOBODY ? 0 : shutOutTicks + 1;
         if (shutOutTicks >= TICKS_SHUT_OUT && dialler.isIdle()) {
-            peer.insistOn(full);
+            if (PolicyDecorator.unwrap(config.policy()) instanceof SoftLimit limit && limit.isSoft()) {
+                peer.insistOn(full);
+            }
             full = NOBODY;
         }
     }

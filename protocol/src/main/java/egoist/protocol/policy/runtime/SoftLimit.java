@@ -14,7 +14,7 @@ import java.util.function.Function;
  *
  * <p>In an overlay where every peer knows all others, a peer that has reached the limit still accepts requests for
  * links, because the requester may have no other way to connect. In an overlay where each peer knows only a sample of
- * the others, a peer at the limit refuses such requests.
+ * the others, a peer at the limit refuses such requests, and a node without any link then donates one.
  */
 public interface SoftLimit {
     /** Returns false if the user has written the limit, which makes it firm. */
