@@ -202,12 +202,22 @@ final class FailureDetector {
         suspicions.flushIfQuiet();
     }
 
+    /** Tells a member that it is suspected, if it is. It has missed the flood if it had no working link then. */
+    void warn(int member) {
+        Announcement entry = list.entry(member);
+        if (entry != null && isSuspected(member)) {
+            suspicions.send(member, List.of(list.version(entry)));
+        }
+    }
+
     private void suspect(Case examined, int source) {
         int member = examined.entry.origin();
         // A member that has just refuted a suspicion must pause before it refutes the next.
         long pause = self.refutationPauseMicros(examined.entry.sequence());
         int hops = Integer.SIZE - Integer.numberOfLeadingZeros(list.living());
-        long spreading = hops * self.tickMicros * patience(member);
+        // A member behind a NAT whose neighbours have all failed can refute only once it has replaced them.
+        long relinking = self.dialable.test(member) ? 0 : self.silenceMicros();
+        long spreading = relinking + hops * self.tickMicros * patience(member);
         examined.phase = Phase.WAITING;
         examined.pings = 0;
         examined.dueMicros = Math.max(notBefore(examined.entry), list.changedMicros(member) + pause) + spreading;

@@ -69,6 +69,11 @@ final class MemberContext {
         return sequence <= 0 ? 0 : config.announcing().intervalMicros() << Math.min(sequence - 1, MAX_DOUBLINGS);
     }
 
+    /** Returns the longest time until a peer drops a silent neighbour. */
+    long silenceMicros() {
+        return (config.partnership().misses() + 2L) * config.partnership().keepAliveMicros();
+    }
+
     long pingTimeoutMicros() {
         return config.probing().timeoutMicros();
     }

@@ -167,6 +167,7 @@ public final class PartialNodePeer implements NodePeer {
         for (int member : self.neighbours) {
             if (Arrays.binarySearch(before, member) < 0) {
                 hosted.linked(member);
+                detector.warn(member);
                 if (before.length == 0 || hosted.wiring().contains(member)) {
                     exchange.compareWith(member);
                 }

@@ -60,8 +60,9 @@ class MemberHistoryTest {
     private final BitSet[] dropped = new BitSet[HEALTHY];
     private long sleepersWakeMicros;
 
+    /** The last seeds have members behind a NAT that lose all neighbours while suspected, and very long partitions. */
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("egoist.histories", Effort.cases(12, 600)));
+        return IntStream.concat(IntStream.range(0, Effort.cases(12, 600)), IntStream.of(153, 227, 326, 349, 408)).distinct();
     }
 
     @ParameterizedTest
@@ -74,6 +75,7 @@ class MemberHistoryTest {
         world.oneWay = (from, to) -> deaf.get(to) || mute.get(from) || pairs.get(from * MEMBERS + to);
         world.cut = (one, other) -> beyond.get(one) != beyond.get(other);
         world.joinWithin(MEMBERS, 10).run(90);
+        redial();
         Arrays.setAll(listed, this::members);
         Arrays.setAll(dropped, id -> new BitSet());
         for (int step = 0; step < 7; step++) {
@@ -96,6 +98,17 @@ class MemberHistoryTest {
         for (int look = 0; look < 30; look++) {
             assertArrayEquals(new int[0], world.run(4).withWrongLists(), history.toString());
         }
+    }
+
+    /** A node keeps dialling the address in {@code overlay.bootstrap}, which alone ends a partition that outlasts the entries. */
+    private void redial() {
+        for (int id : world.present()) {
+            boolean connects = !world.drops(0, id) && !world.drops(id, 0);
+            if (connects && world.peer(id).announcement(0) == null) {
+                world.peer(id).reached(0);
+            }
+        }
+        world.after(60 * MemberWorld.SECOND, this::redial);
     }
 
     private void inflict(Fault fault) {

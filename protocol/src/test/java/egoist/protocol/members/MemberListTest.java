@@ -166,8 +166,8 @@ class MemberListTest {
                 .mapToObj(id -> new Version(world.key(id), 1, 0))
                 .toList();
         world.peer(0).receive(1, new ListMessage.Suspicion(all));
-        // A lone suspicion would wait for 27 s, and two pings. The queue of four requests adds 12 s.
-        assertEquals(0, world.run(38).deaths());
+        // A lone suspicion would wait for 47 s, and two pings. The queue of four requests adds 12 s.
+        assertEquals(0, world.run(58).deaths());
         assertTrue(world.run(20).deaths() > 0);
     }
 

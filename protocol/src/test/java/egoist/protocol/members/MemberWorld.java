@@ -149,7 +149,7 @@ final class MemberWorld {
         return now < pausedUntil[id];
     }
 
-    private boolean drops(int from, int to) {
+    boolean drops(int from, int to) {
         return cut.separates(from, to) || oneWay.separates(from, to) || isPaused(to);
     }
 
