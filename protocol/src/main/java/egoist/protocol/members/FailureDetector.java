@@ -64,6 +64,7 @@ final class FailureDetector {
         private Phase phase = Phase.CHECKING;
         private long dueMicros;
         private int pings;
+        private boolean repeated;
 
         private Case(Announcement entry, boolean own) {
             this.entry = entry;
@@ -167,6 +168,7 @@ final class FailureDetector {
             cases.remove(member);
             list.setAlive(member, true);
             exchange.spreadReturn(entry);
+            repeatSuspicions();
             if (member == sought) {
                 reconnected.accept(member);
             }
@@ -202,12 +204,26 @@ final class FailureDetector {
         suspicions.flushIfQuiet();
     }
 
-    /** Tells a member that it is suspected, if it is. It has missed the flood if it had no working link then. */
-    void warn(int member) {
-        Announcement entry = list.entry(member);
-        if (entry != null && isSuspected(member)) {
-            suspicions.send(member, List.of(list.version(entry)));
+    /**
+     * Floods the open suspicions again, and waits anew, because an outage has ended that may have kept them from their members.
+     * Each is repeated only once, so that a member which keeps returning cannot put off all verdicts.
+     */
+    void repeatSuspicions() {
+        for (Case examined : cases.values()) {
+            if (!examined.repeated && isSuspected(examined.entry.origin())) {
+                examined.repeated = true;
+                suspect(examined, self.id);
+            }
         }
+    }
+
+    /** Tells a new neighbour of the open suspicions, which it has missed if no working link led to it. */
+    void greet(int neighbour) {
+        List<Version> open = cases.values().stream()
+                .filter(examined -> isSuspected(examined.entry.origin()))
+                .map(examined -> list.version(examined.entry))
+                .toList();
+        suspicions.send(neighbour, open);
     }
 
     private void suspect(Case examined, int source) {

@@ -163,11 +163,13 @@ public final class PartialNodePeer implements NodePeer {
         Arrays.stream(before).filter(member -> !self.isNeighbour(member)).forEach(detector::check);
         if (self.neighbours.length == 0) {
             detector.lostTouch();
+        } else if (before.length == 0) {
+            detector.repeatSuspicions();
         }
         for (int member : self.neighbours) {
             if (Arrays.binarySearch(before, member) < 0) {
                 hosted.linked(member);
-                detector.warn(member);
+                detector.greet(member);
                 if (before.length == 0 || hosted.wiring().contains(member)) {
                     exchange.compareWith(member);
                 }

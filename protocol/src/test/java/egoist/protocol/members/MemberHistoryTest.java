@@ -1,7 +1,6 @@
 package egoist.protocol.members;
 
 import static egoist.protocol.members.MemberWorld.recipe;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -88,16 +87,16 @@ class MemberHistoryTest {
         }
 
         List.of(deaf, mute, beyond, pairs).forEach(BitSet::clear);
-        long lists = world.secondsUntilListsAreRight(2, 2_000);
-        long paths = lists;
-        for (; !world.hasAllPaths() && paths <= PATH_SECONDS; paths += 2) {
-            world.run(2);
+        // The verdict on a fault can come after its end, so the last wrong look counts, not the first right one.
+        int lists = 0;
+        int paths = 0;
+        for (int second = 0; second <= Math.max(2 * LIST_SECONDS, Math.min(paths, PATH_SECONDS)); second += 3) {
+            lists = world.withWrongLists().length > 0 ? second + 3 : lists;
+            paths = world.hasAllPaths() ? paths : second + 3;
+            world.run(3);
         }
         System.out.println("seed " + seed + ": lists after " + lists + " s, paths after " + paths + " s");
         assertTrue(lists <= LIST_SECONDS && paths <= PATH_SECONDS, lists + " s and " + paths + " s after " + history);
-        for (int look = 0; look < 30; look++) {
-            assertArrayEquals(new int[0], world.run(4).withWrongLists(), history.toString());
-        }
     }
 
     /** A node keeps dialling the address in {@code overlay.bootstrap}, which alone ends a partition that outlasts the entries. */
