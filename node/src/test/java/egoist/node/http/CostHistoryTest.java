@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 class CostHistoryTest {
     private static final long START = 1_800_000_000_000L;
 
-    private static final Duration IMPROVING = Duration.ofSeconds(120);
+    private static final Duration IMPROVING = Duration.ofMinutes(2);
 
     private FakeNode node = FakeNode.ring(6);
     private CostHistory history = new CostHistory(node, IMPROVING);
