@@ -317,14 +317,21 @@ class DurableHistoryTest {
                 retained.forEach(
                         (topic, value) -> assertEquals(value, one.lastValues.get(topic), topic + " at " + one.topic()));
             }
-            assertEquals(1, sets.size(), sets.toString());
+            // A value that its source could not store before a crash stays only on the members that have it.
+            boolean dropped = disksFail && all.stream().anyMatch(one -> one.node.state.deliveries.restored() != 0);
+            assertTrue(dropped || sets.size() == 1, sets.toString());
+            Map<String, String> agreed = new HashMap<>();
+            sets.forEach(set -> set.forEach((topic, value) ->
+                    assertEquals(agreed.computeIfAbsent(topic, same -> value), value, sets.toString())));
         }
 
         private static Map<String, String> retained(Programs one) {
             Map<String, String> values = new TreeMap<>();
             try (SubscriptionFeed feed = one.node.subscribe("state/#")) {
                 for (Delivery item = feed.next(); item != null; item = feed.next()) {
-                    values.put(item.topic(), item.payload().toStringUtf8());
+                    if (item.gap() == null) {
+                        values.put(item.topic(), item.payload().toStringUtf8());
+                    }
                 }
             }
             return values;
