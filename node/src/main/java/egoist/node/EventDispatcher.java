@@ -107,7 +107,8 @@ final class EventDispatcher implements EventSink {
                     NodeEvent.Kind.REWIRED,
                     "",
                     "",
-                    "it now has " + ErrorWording.count(now.ends(true).size(), "link") + " of its own, and " + now.ends(false).size() + " from other members");
+                    "it now has " + ErrorWording.count(now.ends(true).size(), "link") + " of its own, and "
+                            + now.ends(false).size() + " from other members");
         }
         boolean wasReady = before.notReady().isEmpty();
         boolean isReady = now.notReady().isEmpty();

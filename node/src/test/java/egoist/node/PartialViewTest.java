@@ -339,12 +339,16 @@ class PartialViewTest {
         List<Node> nodes = start(3);
         Node lonely = nodes.get(2);
         overlay.muted.add(lonely.endpoint());
-        await("an answer over TCP", () -> lonely.members().stream().anyMatch(member -> member.probedBy().equals("tcp")));
+        await(
+                "an answer over TCP",
+                () -> lonely.members().stream()
+                        .anyMatch(member -> member.probedBy().equals("tcp")));
         nodes.subList(0, 2).forEach(other -> overlay.cut(lonely.endpoint(), other.endpoint()));
         overlay.muted.clear();
         long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
         BooleanSupplier quiet = () -> {
-            assertFalse(lonely.problems().stream().anyMatch(problem -> problem.text().startsWith("UDP is blocked")));
+            assertFalse(lonely.problems().stream()
+                    .anyMatch(problem -> problem.text().startsWith("UDP is blocked")));
             return System.nanoTime() - end > 0;
         };
         await("the end of the outage", quiet);

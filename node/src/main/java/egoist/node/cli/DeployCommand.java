@@ -225,7 +225,7 @@ final class DeployCommand implements Callable<Integer> {
     }
 
     /** Returns the time until all members have had their turn and their epochs. A deployment's number is the time of its
- * signing, unless an earlier one was signed with a clock that was ahead. */
+     * signing, unless an earlier one was signed with a clock that was ahead. */
     private static Duration improving(Deployment deployment, RolloutReport report, NodeConfig config) {
         Duration whole = Deployment.duration(report.document().path("members").size())
                 .plus(Rollout.improving(config.recipe().config()));

@@ -1,6 +1,5 @@
 package egoist.node.cli;
 
-import java.util.stream.Stream;
 import egoist.config.Setting;
 import egoist.node.config.ConfigSource;
 import egoist.node.config.NodeConfig;
@@ -9,6 +8,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Warns an operator of configuration that the node ignores. There are three cases:
@@ -21,10 +21,11 @@ import java.util.List;
  * </ul>
  */
 final class IgnoredSettings {
-    private static final String ONLY_FULL = "protocol\\.(ping|link-ping|ping-limit|indirect-probes|distant-members|patience"
-            + "|ignore-noise|smoothing-reset|steady-costs|keep-alive-donated|announce|announce-period|announce-change"
-            + "|flooding|flood-pacing|sync|two-way|audit-tolerance|path-probe|path-memory|repair|retry-links"
-            + "|decision-pause|orphans)";
+    private static final String ONLY_FULL =
+            "protocol\\.(ping|link-ping|ping-limit|indirect-probes|distant-members|patience"
+                    + "|ignore-noise|smoothing-reset|steady-costs|keep-alive-donated|announce|announce-period|announce-change"
+                    + "|flooding|flood-pacing|sync|two-way|audit-tolerance|path-probe|path-memory|repair|retry-links"
+                    + "|decision-pause|orphans)";
 
     private static final String ONLY_PARTIAL = "protocol\\.(view-size|shuffle)";
 
@@ -32,14 +33,16 @@ final class IgnoredSettings {
 
     /** Returns the warnings of {@link #underMetric} and {@link #underView}. */
     static List<String> of(NodeConfig config) {
-        return Stream.concat(underMetric(config).stream(), underView(config).stream()).toList();
+        return Stream.concat(underMetric(config).stream(), underView(config).stream())
+                .toList();
     }
 
     /** Returns a warning for each setting that only the other kind of view uses. */
     static List<String> underView(NodeConfig config) {
         boolean partial = config.recipe().hasPartialView();
         return config.settings().stream()
-                .filter(setting -> !setting.origin().isDefault() && setting.path().matches(partial ? ONLY_FULL : ONLY_PARTIAL))
+                .filter(setting ->
+                        !setting.origin().isDefault() && setting.path().matches(partial ? ONLY_FULL : ONLY_PARTIAL))
                 .map(setting -> "'" + setting.path() + ": " + setting.value() + "' is ignored: it applies only to "
                         + (partial ? "full" : "partial") + " views")
                 .toList();

@@ -1,6 +1,5 @@
 package egoist.node.client;
 
-import java.time.Duration;
 import egoist.cli.Terminal;
 import egoist.config.ErrorWording;
 import egoist.node.identity.Deployment;
@@ -8,6 +7,7 @@ import egoist.node.identity.LinkSettings;
 import egoist.node.identity.PolicyEntry;
 import egoist.protocol.metric.Metrics;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,5 @@
 package egoist.node.fleet;
 
-import egoist.protocol.PartialViewNeeds;
 import egoist.cli.UserError;
 import egoist.config.Checked;
 import egoist.config.GivenSetting;
@@ -15,6 +14,7 @@ import egoist.node.identity.Deployment;
 import egoist.node.identity.DeploymentStore;
 import egoist.node.identity.LinkSettings;
 import egoist.node.identity.PolicyEntry;
+import egoist.protocol.PartialViewNeeds;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.policy.builtin.BuiltInPolicies;
 import java.io.IOException;
@@ -83,7 +83,8 @@ public final class DeployedConfig {
         if (deployment == null) {
             return config;
         }
-        boolean policy = follows(config, "policy") && !(config.recipe().hasPartialView() && needsFullView(deployment.links()));
+        boolean policy =
+                follows(config, "policy") && !(config.recipe().hasPartialView() && needsFullView(deployment.links()));
         boolean degree = follows(config, "k");
         NodeConfig deployed = read(deployment, policy, config.recipe());
         NodeConfig result = config.withLinks(policy ? deployed : config, degree ? deployed : config);

@@ -45,7 +45,8 @@ public final class DeploymentPlan {
                 .valueStream()
                 .filter(member -> member.path("alive").asBoolean())
                 .toList();
-        Map<String, String> present = previous == null || isRuledOut(previous) ? commonest() : flagsOf(previous.links());
+        Map<String, String> present =
+                previous == null || isRuledOut(previous) ? commonest() : flagsOf(previous.links());
         Map<String, String> chosen = new TreeMap<>(present);
         chosen.putAll(flags);
         if (!chosen.containsKey("policy") || !chosen.containsKey("k")) {

@@ -110,7 +110,7 @@ public final class LinkSetup {
             throw new UserError(
                     "the token's overlay has " + view + " views, and its members refuse a node with another view:"
                             + " omit --view, or remove protocol.view from this node's file. If the overlay has switched"
- + " since the token was made, get a new one from 'egoist node invite'");
+                            + " since the token was made, get a new one from 'egoist node invite'");
         }
         if (!inviter.values().isEmpty()) {
             inherit(inviter);

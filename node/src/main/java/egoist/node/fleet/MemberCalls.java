@@ -136,14 +136,17 @@ public final class MemberCalls implements JoinKey.Authority {
                         tls,
                         request.message().toBuilder()
                                 .setWallMillis(System.currentTimeMillis())
-.setPartialView(config.recipe().hasPartialView())
+                                .setPartialView(config.recipe().hasPartialView())
                                 .build());
                 switch (answer.getOutcome()) {
                     case ADMITTED, USED, EXPIRED, WITHDRAWN, KEPT, NOT_A_MEMBER -> round.decision = answer;
                     case WRONG_CLOCK, WRONG_VIEW -> {
                         round.mismatch = answer;
                         round.mayHaveArrived = earlier;
-                        round.failures.add(called + (answer.getOutcome() == Redemption.Outcome.WRONG_CLOCK ? "its clock differs from this machine's" : "its view differs from the token's"));
+                        round.failures.add(called
+                                + (answer.getOutcome() == Redemption.Outcome.WRONG_CLOCK
+                                        ? "its clock differs from this machine's"
+                                        : "its view differs from the token's"));
                     }
                     case FAILED -> round.cannotSign = true;
                     case UNANSWERED, UNRECOGNIZED -> round.unanswered = true;

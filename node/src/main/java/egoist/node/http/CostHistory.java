@@ -1,7 +1,5 @@
 package egoist.node.http;
 
-import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.address.AdminClientNames;
 import egoist.node.identity.Deployment;
@@ -9,11 +7,13 @@ import egoist.node.monitor.OverlaySnapshot;
 import egoist.node.view.Member;
 import egoist.node.view.NodeView;
 import egoist.node.view.Rollout;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,6 +1,5 @@
 package egoist.node.http;
 
-import java.util.stream.LongStream;
 import egoist.config.Setting;
 import egoist.node.address.AdminClientNames;
 import egoist.node.identity.LinkSettings;
@@ -33,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;

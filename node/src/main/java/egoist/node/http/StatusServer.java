@@ -1,6 +1,5 @@
 package egoist.node.http;
 
-import egoist.node.view.Rollout;
 import com.sun.net.httpserver.HttpServer;
 import egoist.node.Endpoint;
 import egoist.node.monitor.EventFeed;
@@ -9,6 +8,7 @@ import egoist.node.monitor.OverlayWatch;
 import egoist.node.monitor.PathHistory;
 import egoist.node.monitor.SnapshotCache;
 import egoist.node.view.NodeView;
+import egoist.node.view.Rollout;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;

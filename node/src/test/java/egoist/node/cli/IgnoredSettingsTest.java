@@ -34,8 +34,10 @@ class IgnoredSettingsTest {
     @CsvSource({"partial, patience: 4, full", "partial, indirect-probes: 1, full", "full, view-size: 20, partial"})
     void aSettingOfTheOtherViewIsNamed(String view, String setting, String other) {
         for (String chosen : List.of(view, other)) {
-            List<String> settings = List.of("security.insecure=true", "protocol.view=" + chosen, "protocol." + setting.replace(": ", "="));
-            NodeConfig config = ConfigSource.valid(new NodeConfigReader(Map.of()).read(null, GivenSetting.sets(settings)));
+            List<String> settings = List.of(
+                    "security.insecure=true", "protocol.view=" + chosen, "protocol." + setting.replace(": ", "="));
+            NodeConfig config =
+                    ConfigSource.valid(new NodeConfigReader(Map.of()).read(null, GivenSetting.sets(settings)));
             String warning = "'protocol." + setting + "' is ignored: it applies only to " + other + " views";
             assertEquals(chosen.equals(view) ? List.of(warning) : List.of(), IgnoredSettings.of(config));
         }

@@ -1,9 +1,8 @@
 package egoist.node.http;
 
-import java.time.Duration;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.monitor.SnapshotCache;
@@ -11,6 +10,7 @@ import egoist.node.view.FakeNode;
 import egoist.node.view.Member;
 import egoist.node.wire.DeploymentState.Stage;
 import egoist.protocol.PeerRecipe;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -146,7 +146,8 @@ class CostHistoryTest {
         node.state(3, Member.State.FAILED);
         JsonNode verdict = latestAfter(80).path("deployment");
         assertEquals(cost, verdict.path("costAfter"));
-        assertFalse(verdict.required("final").asBoolean() || verdict.required("sameMembers").asBoolean());
+        assertFalse(verdict.required("final").asBoolean()
+                || verdict.required("sameMembers").asBoolean());
     }
 
     @Test

@@ -254,8 +254,12 @@ class MapPageTest {
             // A phone of 390 pixels is this wide with text of 200 %.
             browser.open("http://127.0.0.1:" + server.port() + "/", 195, 422, "light");
             browser.await("document.querySelectorAll('path.link.stream').length === 2");
-            assertEquals(195, browser.value("document.documentElement.scrollWidth").asInt());
-            assertEquals(0, browser.value("document.querySelectorAll('path.message.link').length").asInt());
+            assertEquals(
+                    195, browser.value("document.documentElement.scrollWidth").asInt());
+            assertEquals(
+                    0,
+                    browser.value("document.querySelectorAll('path.message.link').length")
+                            .asInt());
             browser.value("document.getElementById('showMessages').click()");
             browser.await("document.querySelectorAll('path.message.link').length === 1");
 
@@ -267,7 +271,8 @@ class MapPageTest {
             browser.await("document.querySelectorAll('#events .wiring.loss, #events .warning').length === 2");
             assertEquals(
                     " n2: Connection refused",
-                    browser.value("document.querySelector('#events .warning').lastChild.textContent").asString());
+                    browser.value("document.querySelector('#events .warning').lastChild.textContent")
+                            .asString());
             assertEquals(List.of(), browser.complaints);
         }
     }

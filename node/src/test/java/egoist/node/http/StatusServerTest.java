@@ -76,7 +76,9 @@ class StatusServerTest extends ServedFakeNode {
                 .get("neighbors")
                 .forEach(n -> directions.add(n.get("direction").asString()));
         assertEquals(Set.of("in", "out"), directions);
-        json("/v1/neighbors").get("neighbors").forEach(link -> assertTrue(link.path("cost").asLong(0) > 0, link::toString));
+        json("/v1/neighbors")
+                .get("neighbors")
+                .forEach(link -> assertTrue(link.path("cost").asLong(0) > 0, link::toString));
     }
 
     @Test

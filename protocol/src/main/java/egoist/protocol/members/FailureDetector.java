@@ -1,16 +1,16 @@
 package egoist.protocol.members;
 
-import java.util.HashSet;
-import java.util.Set;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.Leaving;
 import egoist.protocol.message.ListMessage.Suspicion;
 import egoist.protocol.message.ListMessage.Version;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,5 @@
 package egoist.protocol.members;
 
-import egoist.protocol.policy.runtime.PolicyDecorator;
-import egoist.protocol.policy.runtime.SoftLimit;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import egoist.protocol.message.ViewMessage.SurveyReply;
-import egoist.protocol.message.ViewMessage.BriefReply;
 import egoist.protocol.Bootstrap;
 import egoist.protocol.Environment;
 import egoist.protocol.PeerConfig;
@@ -20,7 +14,9 @@ import egoist.protocol.message.Nack;
 import egoist.protocol.message.Ping;
 import egoist.protocol.message.Pong;
 import egoist.protocol.message.ViewMessage;
+import egoist.protocol.message.ViewMessage.BriefReply;
 import egoist.protocol.message.ViewMessage.Shuffle;
+import egoist.protocol.message.ViewMessage.SurveyReply;
 import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
@@ -28,6 +24,8 @@ import egoist.protocol.partialview.PartialPeer;
 import egoist.protocol.partialview.PartialViews;
 import egoist.protocol.partialview.Workspace;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.runtime.PolicyDecorator;
+import egoist.protocol.policy.runtime.SoftLimit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -35,6 +33,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -279,7 +279,8 @@ final class HostedPartialPeer {
         int[] inLinks = peer.inLinks();
         PartialPeer earlier = peer;
         IntStream.of(earlier.wiring().toArray()).forEach(member -> oldLinks.put(member, earlier.linkCost(member)));
-        oldLinksUntilMicros = self.now() + OLD_LINK_PERIODS * config.partnership().keepAliveMicros();
+        oldLinksUntilMicros =
+                self.now() + OLD_LINK_PERIODS * config.partnership().keepAliveMicros();
         config = next;
         dialler = nextDialler;
         peer = successor;

@@ -1,16 +1,16 @@
 package egoist.protocol.members;
 
-import java.util.Arrays;
-import java.util.function.IntUnaryOperator;
 import egoist.protocol.message.ViewMessage.Survey;
 import egoist.protocol.message.ViewMessage.SurveyReply;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Fetches the other members' links, for the map and for commands that show paths. While somebody looks at them, the

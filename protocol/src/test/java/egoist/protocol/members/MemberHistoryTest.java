@@ -61,7 +61,8 @@ class MemberHistoryTest {
 
     /** The last seeds have members behind a NAT that lose all neighbours while suspected, and very long partitions. */
     static IntStream seeds() {
-        return IntStream.concat(IntStream.range(0, Effort.cases(12, 600)), IntStream.of(153, 227, 326, 349, 408)).distinct();
+        return IntStream.concat(IntStream.range(0, Effort.cases(12, 600)), IntStream.of(153, 227, 326, 349, 408))
+                .distinct();
     }
 
     @ParameterizedTest
@@ -143,11 +144,13 @@ class MemberHistoryTest {
             }
             case DEAFNESS -> deaf.set(member);
             case MUTENESS -> mute.set(member);
-            case PARTITION -> IntStream.concat(IntStream.of(member), neighbours(member, candidates)).forEach(id -> {
-                faulty.set(id);
-                lasting.set(id);
-                beyond.set(id);
-            });
+            case PARTITION ->
+                IntStream.concat(IntStream.of(member), neighbours(member, candidates))
+                        .forEach(id -> {
+                            faulty.set(id);
+                            lasting.set(id);
+                            beyond.set(id);
+                        });
             case CUT_OF_ONE_PAIR_ONE_WAY -> {
                 faulty.clear(member);
                 lasting.clear(member);

@@ -1,7 +1,5 @@
 package egoist.protocol.members;
 
-import egoist.protocol.message.Ping;
-import egoist.protocol.message.Pong;
 import static egoist.protocol.members.MemberWorld.SECOND;
 import static egoist.protocol.members.MemberWorld.recipe;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -17,6 +15,8 @@ import egoist.protocol.message.LinkClose;
 import egoist.protocol.message.ListMessage;
 import egoist.protocol.message.ListMessage.Version;
 import egoist.protocol.message.Message;
+import egoist.protocol.message.Ping;
+import egoist.protocol.message.Pong;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -82,8 +82,7 @@ class MemberListTest {
         int dead = stranger(world, 0);
         Announcement known = entry(world, 0, dead);
         world.cut = (one, other) -> one == 0 || other == 0;
-        world.peer(0)
-                .receive(1, new ListMessage.Suspicion(List.of(new Version(world.key(dead), known.epoch(), 1))));
+        world.peer(0).receive(1, new ListMessage.Suspicion(List.of(new Version(world.key(dead), known.epoch(), 1))));
         assertFalse(lists(world.run(10), 0, dead));
     }
 
@@ -161,7 +160,8 @@ class MemberListTest {
         world.hidden = id -> id > 0;
         world.join(0);
         IntStream.range(1, members)
-                .forEach(id -> world.peer(0).receive(1, new Announcement(id, 1, 0, false, NOBODY, NOBODY, new boolean[0])));
+                .forEach(id ->
+                        world.peer(0).receive(1, new Announcement(id, 1, 0, false, NOBODY, NOBODY, new boolean[0])));
         List<Version> all = IntStream.range(1, members)
                 .mapToObj(id -> new Version(world.key(id), 1, 0))
                 .toList();

@@ -1,7 +1,5 @@
 package egoist.protocol.members;
 
-import java.util.function.Predicate;
-import org.jgrapht.GraphTests;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.Bootstrap;
@@ -27,8 +25,10 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.IntBinaryOperator;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jgrapht.Graph;
+import org.jgrapht.GraphTests;
 import org.jgrapht.alg.connectivity.ConnectivityInspector;
 import org.jgrapht.alg.shortestpath.DijkstraShortestPath;
 import org.jgrapht.graph.DefaultWeightedEdge;

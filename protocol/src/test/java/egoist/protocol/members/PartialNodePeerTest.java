@@ -1,8 +1,5 @@
 package egoist.protocol.members;
 
-import java.util.Comparator;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import static egoist.protocol.members.MemberWorld.SECOND;
 import static egoist.protocol.members.MemberWorld.recipe;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -28,6 +25,7 @@ import egoist.protocol.policy.runtime.DeclaredPolicy;
 import egoist.protocol.random.SplitMix64;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +34,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The links of nodes with partial views, whose connections need handshakes and whose policies run elsewhere. */
@@ -172,7 +172,9 @@ class PartialNodePeerTest {
         int laptop = byHash[rank == 0 ? 1 : 0];
         world.hidden = id -> id != server;
         world.join(server);
-        IntStream.range(0, 31).filter(id -> id != server).forEach(id -> world.after(id * SECOND / 3, () -> world.join(id)));
+        IntStream.range(0, 31)
+                .filter(id -> id != server)
+                .forEach(id -> world.after(id * SECOND / 3, () -> world.join(id)));
         assertTrue(world.run(10 + 5).hasAllPaths());
         world.cut = (one, other) -> one == laptop || other == laptop;
         world.run(120).cut = (one, other) -> false;

@@ -1,8 +1,8 @@
 package egoist.node.mqtt;
 
-import egoist.node.pubsub.store.NotStored;
 import egoist.node.pubsub.Draft;
 import egoist.node.pubsub.NodeTopics;
+import egoist.node.pubsub.store.NotStored;
 import egoist.node.runtime.EventSink;
 import egoist.node.runtime.NodeCounters;
 import egoist.node.runtime.NodeThreads;

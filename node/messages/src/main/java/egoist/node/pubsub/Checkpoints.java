@@ -1,11 +1,11 @@
 package egoist.node.pubsub;
 
-import egoist.node.pubsub.store.OutdatedRows;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.pubsub.message.MessageClock;
 import egoist.node.pubsub.store.Contents;
 import egoist.node.pubsub.store.Database;
+import egoist.node.pubsub.store.OutdatedRows;
 import egoist.node.pubsub.store.Position;
 import egoist.node.pubsub.store.Store;
 import egoist.node.pubsub.store.Tables;
@@ -167,7 +167,8 @@ final class Checkpoints {
                         Tables.putPosition(database, position.getKey(), position.getValue());
                     }
                     writeRetained(database, values);
-                    values.keySet().forEach(topic -> store.outdated.stored(OutdatedRows.Kind.RETAINED, topic, changedUpTo));
+                    values.keySet()
+                            .forEach(topic -> store.outdated.stored(OutdatedRows.Kind.RETAINED, topic, changedUpTo));
                     for (Store.Work change : changes) {
                         change.run(database);
                     }

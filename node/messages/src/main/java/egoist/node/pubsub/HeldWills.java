@@ -1,10 +1,10 @@
 package egoist.node.pubsub;
 
-import egoist.node.pubsub.store.OutdatedRows;
 import egoist.node.identity.GlobalId;
 import egoist.node.pubsub.message.Body;
 import egoist.node.pubsub.message.MessageClock;
 import egoist.node.pubsub.message.RecentTopics;
+import egoist.node.pubsub.store.OutdatedRows;
 import egoist.node.pubsub.store.Store;
 import egoist.node.pubsub.store.Tables;
 import egoist.node.wire.DurableWire.Mark;

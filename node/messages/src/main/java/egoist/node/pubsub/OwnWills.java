@@ -1,10 +1,10 @@
 package egoist.node.pubsub;
 
-import egoist.node.pubsub.store.OutdatedRows;
 import egoist.io.Sha256;
 import egoist.node.pubsub.message.MessageClock;
 import egoist.node.pubsub.message.Will;
 import egoist.node.pubsub.store.Database;
+import egoist.node.pubsub.store.OutdatedRows;
 import egoist.node.pubsub.store.Store;
 import egoist.node.pubsub.store.Tables;
 import egoist.node.wire.DurableWire.Parcel;

@@ -1,11 +1,11 @@
 package egoist.node.pubsub;
 
-import egoist.node.pubsub.store.OutdatedRows;
 import egoist.node.pubsub.message.Body;
 import egoist.node.pubsub.message.MessageClock;
 import egoist.node.pubsub.store.Contents;
 import egoist.node.pubsub.store.Database;
 import egoist.node.pubsub.store.DurableLog;
+import egoist.node.pubsub.store.OutdatedRows;
 import egoist.node.pubsub.store.Store;
 import egoist.node.pubsub.store.Tables;
 import java.io.IOException;
@@ -287,7 +287,10 @@ final class Publishing {
                 store.write(
                         database -> {
                             for (OwnTopics.Change change : changes) {
-                                store.outdated.stored(OutdatedRows.Kind.OWN_RETAINED, change.entry().topic(), upTo);
+                                store.outdated.stored(
+                                        OutdatedRows.Kind.OWN_RETAINED,
+                                        change.entry().topic(),
+                                        upTo);
                                 if (change.removed()) {
                                     Tables.deleteOwnRetained(database, change.entry());
                                 } else {

@@ -1,6 +1,5 @@
 package egoist.node.pubsub;
 
-import java.util.function.Consumer;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import egoist.node.identity.GlobalId;
 import egoist.node.pubsub.message.Body;
@@ -20,6 +19,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -318,7 +318,9 @@ final class RetainedStore {
     /** Notes that a source's deletion stands for a message that was lost. Returns its gap, unless the topic has a later one. */
     Optional<Delivery> showAsGap(String topic, GlobalId source) {
         Value value = values.get(topic);
-        if (value == null || !value.isTombstone() || !value.message.origin.member().equals(source)) {
+        if (value == null
+                || !value.isTombstone()
+                || !value.message.origin.member().equals(source)) {
             return Optional.empty();
         }
         value.outdated = true;

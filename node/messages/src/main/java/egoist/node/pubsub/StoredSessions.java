@@ -1,12 +1,12 @@
 package egoist.node.pubsub;
 
-import egoist.node.pubsub.store.OutdatedRows;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.pubsub.message.MessageClock;
 import egoist.node.pubsub.store.Contents;
 import egoist.node.pubsub.store.Database;
 import egoist.node.pubsub.store.EndedSessions;
+import egoist.node.pubsub.store.OutdatedRows;
 import egoist.node.pubsub.store.QueueTable;
 import egoist.node.pubsub.store.SessionTable;
 import egoist.node.pubsub.store.Store;
@@ -274,7 +274,10 @@ final class StoredSessions {
         sessions.remove(name);
         ending.put(name, session);
         backlogs.discarded(session);
-        Store.Work deletion = store.outdated.change(OutdatedRows.Kind.SESSION, Long.toString(session.id), database -> SessionTable.delete(database, session.id));
+        Store.Work deletion = store.outdated.change(
+                OutdatedRows.Kind.SESSION,
+                Long.toString(session.id),
+                database -> SessionTable.delete(database, session.id));
         store.promise(deletion, () -> ending.remove(name, session));
     }
 

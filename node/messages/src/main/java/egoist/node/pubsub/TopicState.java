@@ -1,17 +1,17 @@
 package egoist.node.pubsub;
 
-import egoist.node.pubsub.store.OutdatedRows.Kind;
-import egoist.node.wire.DurableWire.Item;
-import egoist.node.pubsub.store.Tables;
 import egoist.node.pubsub.message.Body;
 import egoist.node.pubsub.message.MessageClock;
 import egoist.node.pubsub.message.MessageCounters;
 import egoist.node.pubsub.store.Contents;
 import egoist.node.pubsub.store.DurableLog;
+import egoist.node.pubsub.store.OutdatedRows.Kind;
 import egoist.node.pubsub.store.SessionTable;
 import egoist.node.pubsub.store.Store;
+import egoist.node.pubsub.store.Tables;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.StoreLimits;
+import egoist.node.wire.DurableWire.Item;
 import java.time.Duration;
 
 /**
@@ -73,11 +73,18 @@ final class TopicState {
         this.store = store;
         this.storeBytes = settings.store().bytes();
         this.log = new DurableLog(settings.store(), clock);
-        OwnTopics own = new OwnTopics(settings.retainedBytes(), settings.sourceBytesPerSecond(), clock, topic -> store.outdated.changed(Kind.OWN_RETAINED, topic));
+        OwnTopics own = new OwnTopics(
+                settings.retainedBytes(),
+                settings.sourceBytesPerSecond(),
+                clock,
+                topic -> store.outdated.changed(Kind.OWN_RETAINED, topic));
         this.queue = new PublishQueue(own, counters, clock);
         this.subscriptions = new Subscriptions(settings.subscriberBytes(), settings.retention(), clock);
         this.sessions = new StoredSessions(store, subscriptions, settings.store(), clock, context);
-        RetainedStore retained = new RetainedStore(settings.retainedBytes(), () -> counters.dropped("retained-memory"), topic -> store.outdated.changed(Kind.RETAINED, topic));
+        RetainedStore retained = new RetainedStore(
+                settings.retainedBytes(),
+                () -> counters.dropped("retained-memory"),
+                topic -> store.outdated.changed(Kind.RETAINED, topic));
         this.exchange = new Exchange(this, context);
         this.deliveries = new Deliveries(sessions, retained, context, exchange, settings.sources());
         this.room =
@@ -131,7 +138,10 @@ final class TopicState {
     private void dropOutdated(Contents contents) {
         contents.dropOutdated(store.outdated);
         for (Item item : contents.lostOwnRetained) {
-            drop(Kind.OWN_RETAINED, item.getTopic(), database -> Tables.putOwnRetained(database, Body.Entry.of(item), item.getIncarnation()));
+            drop(
+                    Kind.OWN_RETAINED,
+                    item.getTopic(),
+                    database -> Tables.putOwnRetained(database, Body.Entry.of(item), item.getIncarnation()));
         }
         for (Item item : contents.outdatedRetained) {
             drop(Kind.RETAINED, item.getTopic(), database -> Tables.deleteRetained(database, item.getTopic()));

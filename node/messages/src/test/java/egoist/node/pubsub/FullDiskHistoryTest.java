@@ -137,7 +137,8 @@ class FullDiskHistoryTest extends StoreFixture {
     }
 
     private StoredSession find(String name) {
-        return hub.state.subscriptions
+        return hub.state
+                .subscriptions
                 .get(() -> Optional.ofNullable(hub.state.sessions.find(name)))
                 .orElse(null);
     }
@@ -157,7 +158,10 @@ class FullDiskHistoryTest extends StoreFixture {
             }
             case OWN_RETAINED_REPLACED_BY_A_MEMBER -> retain(other, draft(OWN, next()));
             case OWN_RETAINED_REPLACED_BY_A_WILL -> {
-                hub.state.wills.register("last", durable(OWN, next()).retained(true), Duration.ZERO).publish(Duration.ZERO);
+                hub.state
+                        .wills
+                        .register("last", durable(OWN, next()).retained(true), Duration.ZERO)
+                        .publish(Duration.ZERO);
                 passedOn(OWN, Integer.toString(number));
             }
             case MEMBERS_RETAINED_REPLACED -> retain(other, draft(THEIRS, next()));

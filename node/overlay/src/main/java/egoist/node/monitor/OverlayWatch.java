@@ -45,7 +45,8 @@ public final class OverlayWatch implements NodeListener {
         String about = name.isEmpty() ? "" : " " + name;
         String why = event.reason().isEmpty() ? "" : " (" + event.reason() + ")";
         // Some details begin with the member's name, because they are also shown alone.
-        String said = event.detail().startsWith(name + ": ") ? event.detail().substring(name.length() + 2) : event.detail();
+        String said =
+                event.detail().startsWith(name + ": ") ? event.detail().substring(name.length() + 2) : event.detail();
         String detail = said.isEmpty() ? "" : ": " + said;
         String text = event.kind().label() + about + why + detail;
         feed.add(Instant.now(), new NodeEvent(event.kind(), event.peer(), event.reason(), said), name, text);

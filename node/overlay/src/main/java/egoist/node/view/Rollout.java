@@ -1,11 +1,11 @@
 package egoist.node.view;
 
-import egoist.protocol.PeerConfig;
-import java.time.temporal.ChronoUnit;
 import egoist.node.identity.Deployment;
 import egoist.node.identity.LinkSettings;
 import egoist.node.wire.DeploymentState;
+import egoist.protocol.PeerConfig;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -107,7 +107,8 @@ public final class PublishedPolicies {
         Parameter blocks = Parameter.integer("blocks", 100, 1, 10_000, "blocks flooded in an epoch");
         Parameter percentile =
                 Parameter.number("percentile", 0.9, 0, 1, "percentile of the delay that neighbours are scored by");
-        Parameter explored = Parameter.number("explored", 0.25, 0, 1, "share of the links replaced in each epoch");
+        Parameter explored =
+                Parameter.number("explored", 0.25, 0, 1, "share of the links replaced in each epoch, at least one");
         return registry.add(
                         "perigee-vanilla",
                         "Perigee: random neighbours replace those that deliver late;"

@@ -42,7 +42,9 @@ class ShortlistsTest {
         public Wiring choose(WiringProblem problem) {
             observer.accept(problem);
             int[] all = problem.linkable();
-            IntStream nearest = declared.has(Input.NEAREST) ? IntStream.of(KClosest.best(problem, all, declared.count(Input.NEAREST))) : IntStream.empty();
+            IntStream nearest = declared.has(Input.NEAREST)
+                    ? IntStream.of(KClosest.best(problem, all, declared.count(Input.NEAREST)))
+                    : IntStream.empty();
             IntStream drawn =
                     new SplitMix64(problem.seed()).ints(100, 0, all.length).map(at -> all[at]);
             return Wiring.of(IntStream.concat(nearest, drawn)

@@ -316,7 +316,7 @@ class PeerTableTest {
 
     @Test
     void nobodyIsPlacedAtRandomOrAtSea() throws IOException {
-        write("sites.csv", "name,lat,lon\na,50,8\nb,40,-70\nc,0,0\nd,,\ne,35,139\n");
+        write("sites.csv", "name,lat,lon\na,51.5,0\nb,40,-70\nc,0,0\nd,,\ne,35,139\n");
         write("links.csv", "from,to\nx,y\ny,z\nz,x\n");
         String text = "peers: sites.csv\nk: 1\npolicies: k-random\n";
         assertHas(refusal(text), "2 of 5 peers have no coordinates: c, d");

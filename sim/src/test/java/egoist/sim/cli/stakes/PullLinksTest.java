@@ -214,7 +214,9 @@ class PullLinksTest {
                 others = [peer for peer in problem.candidates if peer not in problem.current]
                 return kept + random.sample(others, problem.k - len(kept))
             """);
-        run("policies=[k-random, cardano, " + policy + "]", "game.epochs=30").expect(0);
+        Run run = run("policies=[k-random, cardano, " + policy + "]", "game.epochs=30")
+                .expect(0);
+        assertEquals(-1, (run.out() + run.err()).indexOf("scores deliveries"), run.out());
         double[] costs = rows("runs.csv").stream()
                 .mapToDouble(row -> Double.parseDouble(row.get("path_cost_mean")))
                 .toArray();

@@ -1,15 +1,12 @@
 package egoist.node.pubsub.store;
 
-import java.util.TreeMap;
-import egoist.node.pubsub.message.Body;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
 import egoist.node.identity.GlobalId;
+import egoist.node.pubsub.message.Body;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.wire.DurableWire.Item;
 import egoist.node.wire.DurableWire.SavedSession;
@@ -22,7 +19,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The state that a node loads from its message database at startup, such as retained messages and persistent
@@ -114,7 +114,8 @@ public final class Contents {
         move(retained, outdatedRetained, item -> rows.drops(OutdatedRows.Kind.RETAINED, item.getTopic()));
         List<Item> replaced = new ArrayList<>();
         move(ownRetained, replaced, item -> rows.drops(OutdatedRows.Kind.OWN_RETAINED, item.getTopic()));
-        // Each deletion comes right after the replaced message, so that members keep its replacement, and nothing earlier.
+        // Each deletion comes right after the replaced message, so that members keep its replacement, and nothing
+        // earlier.
         Map<String, Item> deletions = new TreeMap<>();
         for (Item theirs : outdatedRetained) {
             if (rows.isWhole() && rows.drops(OutdatedRows.Kind.OWN_RETAINED, theirs.getTopic())) {
@@ -127,7 +128,10 @@ public final class Contents {
                 (one, other) -> one.getStamp() > other.getStamp() ? one : other));
         lostOwnRetained.addAll(deletions.values());
         ownRetained.addAll(lostOwnRetained);
-        move(wills, outdatedWills, will -> rows.drops(OutdatedRows.Kind.WILL, Tables.willKey(will.getKey(), will.getValue())));
+        move(
+                wills,
+                outdatedWills,
+                will -> rows.drops(OutdatedRows.Kind.WILL, Tables.willKey(will.getKey(), will.getValue())));
         move(sessions, outdatedSessions, session -> rows.drops(OutdatedRows.Kind.SESSION, Long.toString(session.id())));
     }
 

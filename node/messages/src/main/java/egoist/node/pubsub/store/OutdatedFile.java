@@ -42,7 +42,8 @@ final class OutdatedFile {
     }
 
     static boolean namesAny(BitSet bits, OutdatedRows.Kind kind) {
-        return !bits.get(kind.ordinal() * FILTER_BITS, (kind.ordinal() + 1) * FILTER_BITS).isEmpty();
+        return !bits.get(kind.ordinal() * FILTER_BITS, (kind.ordinal() + 1) * FILTER_BITS)
+                .isEmpty();
     }
 
     static boolean namesAll(BitSet bits, OutdatedRows.Kind kind) {

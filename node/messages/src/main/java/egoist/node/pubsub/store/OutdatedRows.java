@@ -91,7 +91,9 @@ public final class OutdatedRows {
     /** Returns whether a row that has just been loaded is marked. It then stays marked until it is stored again. */
     public synchronized boolean drops(Kind kind, String key) {
         BitSet earlier = inherited;
-        boolean named = earlier != null && !earlier.isEmpty() && Arrays.stream(OutdatedFile.bits(kind, key)).allMatch(earlier::get);
+        boolean named = earlier != null
+                && !earlier.isEmpty()
+                && Arrays.stream(OutdatedFile.bits(kind, key)).allMatch(earlier::get);
         if (!named && !marked.containsKey(new Row(kind, key))) { // this run may have begun without the database
             return false;
         }

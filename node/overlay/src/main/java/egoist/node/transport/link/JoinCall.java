@@ -42,7 +42,8 @@ public final class JoinCall {
     }
 
     /** Answers the machine whose ticket has ended a handshake. */
-    public static void answer(SSLSocket socket, RenewalExchange renewals, HelloClocks clocks, boolean partialView) throws IOException {
+    public static void answer(SSLSocket socket, RenewalExchange renewals, HelloClocks clocks, boolean partialView)
+            throws IOException {
         Redemption request = read(socket);
         try {
             byte[] shown = socket.getSession().getPeerCertificates()[0].getEncoded();

@@ -103,8 +103,7 @@ public final class PeerFile implements IntSupplier {
         this.latitude = table.column("lat", TableSettings.given(settings, "lat"), PlacesFormat.LATITUDE);
         this.longitude = table.column("lon", TableSettings.given(settings, "lon"), PlacesFormat.LONGITUDE);
         List<Integer> texts = table.textColumns();
-        this.nodes = Node.withoutPlaceholders(
-                rows.stream().map(row -> node(row, texts)).toList());
+        this.nodes = rows.stream().map(row -> node(row, texts)).toList();
     }
 
     /**
@@ -196,9 +195,13 @@ public final class PeerFile implements IntSupplier {
     private Node node(Table.Row row, List<Integer> texts) {
         Node node = Node.named(text(row, name.index))
                 .withOtherNames(texts.stream().map(column -> text(row, column)).toList());
-        return hasCoordinates()
-                ? node.at(PlacesFormat.degrees(row, latitude, 90), PlacesFormat.degrees(row, longitude, 180))
-                : node;
+        if (!hasCoordinates()) {
+            return node;
+        }
+        double north = PlacesFormat.degrees(row, latitude, 90);
+        double east = PlacesFormat.degrees(row, longitude, 180);
+        // GeoIP data give 0, 0 for an unknown place, and a long crawl may also have a real peer on the equator.
+        return north == 0 && east == 0 ? node : node.at(north, east);
     }
 
     private static String text(Table.Row row, int column) {

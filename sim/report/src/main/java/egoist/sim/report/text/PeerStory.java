@@ -152,7 +152,7 @@ public final class PeerStory {
         return switch (row.cause()) {
             case "start" -> "It was given its first links at random.";
             case "choice" ->
-                "On its turn it saw all links, and "
+                "On its turn, "
                         + (group.isEmpty() ? treatment.policy() : "the policy of its group, " + group + ",")
                         + " chose.";
             case "ring" ->

@@ -306,7 +306,7 @@ public final class PolicyNotes {
     private static void addInputs(
             Scenario scenario, Scenario.Chosen<WiringPolicy> policy, int degree, List<Note> notes) {
         Reads reads = DeclaredPolicy.declaration(policy.made(), degree);
-        if (reads.scoresDeliveries() && policy.made().linkUse() == WiringPolicy.LinkUse.ONE_WAY) {
+        if (reads.scoresDeliveries() && policy.made().linkUse() == WiringPolicy.LinkUse.ONE_WAY && !scenario.pulls()) {
             notes.add(NoteKind.POLICY_INPUT
                     .note(Note.POLICY
                             + " scores deliveries but has one-way links, so a neighbour forwards nothing to it unless"

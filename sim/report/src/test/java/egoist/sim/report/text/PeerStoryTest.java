@@ -56,7 +56,7 @@ class PeerStoryTest {
                 .peer();
         String story = String.join("\n", PeerStory.of(folder, BEST_RESPONSE, peer, 1, Double.POSITIVE_INFINITY));
         for (String words : List.of(
-                "On its turn it saw all links, and best-response chose.",
+                "On its turn, best-response chose.",
                 "dropped ",
                 "linked to ",
                 " % better",
