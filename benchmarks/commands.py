@@ -3,6 +3,7 @@
 
     benchmarks/commands.py
     benchmarks/commands.py --baseline ../before/egoist --repetitions 3 small-run t-man
+    benchmarks/commands.py --policies scramble cardano
 
 The figures are CPU seconds (user and system) and peak resident memory. The script needs Linux or macOS.
 """
@@ -30,6 +31,16 @@ ONE_THREAD = ["-j", "1", "-q", "--out", RESULTS]
 START_OF_2026 = 1_767_225_600
 ARCHIVE_WAIT_S = 300
 CYCLON = Path(__file__).resolve().parent / "cyclon"
+PERIGEE_SCRIPT = Path(__file__).resolve().parent.parent / "scenarios/examples/policies/perigee_subset.py"
+SCORING = ["scramble", "perigee-vanilla", "perigee-subset", "perigee-ucb", "gossipsub", "cardano"]
+POLICIES = [
+    *["k-random", "k-closest", "bitcoin", "close-random", "t-man", "x-bot", "chord", "kademlia", "mercury"],
+    *SCORING,
+    PERIGEE_SCRIPT.name,
+    *["bounded-best-response", "sampled-best-response", "topology-biased-best-response", "best-response-one-swap", "best-response"],
+]
+SIZES = [1000, 4000]
+DEGREES = [8, 40]
 
 
 @dataclass(frozen=True)
@@ -106,6 +117,13 @@ def three_epochs(**keys: object) -> Callable[[Inputs], list[str]]:
     return partial(run, {"game": {"epochs": 3}} | keys)
 
 
+def ten_epochs(policy: str, peers: int, k: int, inputs: Inputs) -> list[str]:
+    """One policy on a network of routers, which no shortcut of the simulator was tuned to."""
+    entry = str(PERIGEE_SCRIPT) if policy == PERIGEE_SCRIPT.name else policy
+    keys = {"peers": peers, "k": k, "policies": [entry], "network": {"latency": "transit-stub"}, "game": {"epochs": 10}}
+    return [*run(keys, inputs), "--allow-programs"]
+
+
 def cyclon(scenario: str, *settings: str) -> Callable[[Inputs], list[str]]:
     overrides = [word for setting in settings for word in ("--set", setting)]
     return lambda _: ["run", str(CYCLON / scenario), "--allow-programs", *overrides, *ONE_THREAD]
@@ -124,6 +142,10 @@ JOBS = {
     "two-thousand": Job("the README's first command", lambda _: ["run", "two-thousand", "-q", "--out", RESULTS]),
     "small-run": Job(
         "`k-random` and `best-response` among 20 peers", partial(run, {"peers": 20, "policies": ["k-random", "best-response"]})
+    ),
+    "scoring": Job(
+        "six policies that score deliveries among 3,000 peers, with three seeds",
+        partial(run, {"peers": 3000, "k": 8, "seeds": 3, "policies": SCORING}),
     ),
     "t-man": Job("that policy among 3,000 peers", three_epochs(peers=3000, policies=["t-man"])),
     "t-man-large": Job("that policy among 10,000 peers", three_epochs(peers=10_000, policies=["t-man"])),
@@ -258,9 +280,29 @@ def print_row(cells: Iterable[str]) -> None:
     print("| " + " | ".join(cells) + " |", flush=True)
 
 
+def print_policies(policies: Sequence[str], timed: Callable[[Job], list[Usage]]) -> None:
+    """Prints each policy's CPU seconds, with those of a baseline in brackets. No size is tried after a smaller one was capped."""
+    headings = ["policy", *(f"{peers:,} peers, k = {k}" for k in DEGREES for peers in SIZES)]
+    print_row(headings)
+    print_row("---" for _ in headings)
+    for policy in policies:
+        cells = [f"`{policy}`"]
+        for k in DEGREES:
+            usages: list[Usage] = []
+            for peers in SIZES:
+                if not usages or not all(usage.capped for usage in usages):
+                    usages = timed(Job(policy, partial(ten_epochs, policy, peers, k)))
+                own, *others = (usage.cells()[0] for usage in usages)
+                cells.append(own + "".join(f" ({other})" for other in others))
+        print_row(cells)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("jobs", nargs="*", metavar="JOB", help=f"any of {', '.join(JOBS)}; default all")
+    parser.add_argument(
+        "--policies", nargs="*", metavar="POLICY", help="instead of jobs, time these policies among thousands; default the manual's"
+    )
     own_launcher = str(Path(__file__).resolve().parent.parent / "egoist")
     parser.add_argument("--launcher", type=executable, default=own_launcher, help="the launcher to time; default this clone's")
     parser.add_argument("--baseline", type=executable, help="a second launcher, by whose CPU time the first one's is divided")
@@ -271,6 +313,8 @@ def main() -> None:
     for name in options.jobs:
         if name not in JOBS:
             parser.error(f"there is no job {name}; the jobs are {', '.join(JOBS)}")
+    if options.jobs and options.policies is not None:
+        parser.error("give either jobs or --policies")
 
     launchers = [options.launcher]
     headings = ["job", "what it times", "CPU s", "peak MiB"]
@@ -279,10 +323,14 @@ def main() -> None:
         headings += ["baseline's CPU s", "baseline's peak MiB", "ratio of CPU times"]
     for launcher in launchers:
         warm_up(launcher)
+    timed = partial(time_job, launchers=launchers, seed=options.seed, repetitions=options.repetitions, cap_s=options.cap)
+    if options.policies is not None:
+        print_policies(options.policies or POLICIES, timed)
+        return
     print_row(headings)
     print_row("---" for _ in headings)
     for name in options.jobs or JOBS:
-        usages = time_job(JOBS[name], launchers, options.seed, options.repetitions, options.cap)
+        usages = timed(JOBS[name])
         cells = [f"`{name}`", JOBS[name].description, *(cell for usage in usages for cell in usage.cells())]
         print_row([*cells, ratio(*usages)] if options.baseline else cells)
 
