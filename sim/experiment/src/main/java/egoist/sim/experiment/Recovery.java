@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -23,7 +22,7 @@ import java.util.stream.LongStream;
  * the time that the overlay took to recover. The simulator checks that fraction periodically, and this class reads the
  * resulting time series ({@link OutageSeries}).
  *
- * <p>The overlay has recovered when the fraction returns to its level before the first fault, and stays there for ten
+ * <p>The overlay has recovered when the fraction returns to its {@link Baseline}, and stays there for ten
  * checks. One good check is not enough, because peers may break paths again while repairing the overlay. An outage long
  * after the recovery is not blamed on the fault, because ordinary changes of links can also break paths.
  *
@@ -40,8 +39,8 @@ final class Recovery {
     /** A relapse must start this soon after a recovery, or within two epochs, in which all peers rewire. */
     private static final long MIN_WATCH_MICROS = 120_000_000;
 
-    /** The tolerance of a share that fluctuates, in standard deviations. */
-    private static final int DEVIATIONS = 2;
+    /** Under churn, the share before a fault is at most the greatest one of this time. */
+    private static final long RECENT_CHURN_MICROS = 30_000_000;
 
     private final OutageSeries series;
     private final List<Fault> faults;
@@ -52,10 +51,7 @@ final class Recovery {
     private final long watchMicros;
     private final long newcomerMicros;
 
-    /** Whether paths go missing even without a fault: under churn, or because of the policy's own rewiring. */
-    private final boolean fluctuates;
-
-    private final double meanBefore;
+    private final Baseline before;
 
     /** The greatest share that counts as recovered. */
     private final double level;
@@ -82,16 +78,11 @@ final class Recovery {
         this.newcomerMicros = PathChecks.newcomerMicros(scenario);
         long first = timed.firstMicros();
         long formed = PathChecks.formedMicros(scenario);
-        List<Step> baseline = formed < first ? series.steps(formed, first) : List.of();
-        this.fluctuates = churn
-                || IntStream.range(1, baseline.size())
-                        .anyMatch(i ->
-                                baseline.get(i).share() > baseline.get(i - 1).share());
-        List<Step> before = fluctuates || baseline.isEmpty() ? baseline : series.steps(first - 1, first);
-        double mean = OutageSeries.mean(before, share -> share);
-        double variance = OutageSeries.mean(before, share -> (share - mean) * (share - mean));
-        this.meanBefore = mean;
-        this.level = mean + DEVIATIONS * Math.sqrt(variance) + OutageSeries.EPSILON;
+        long recent = churn ? scenario.speedUp().shorten(RECENT_CHURN_MICROS) : checks;
+        this.before = formed < first
+                ? Baseline.of(series.steps(formed, first), series.steps(Math.max(formed, first - recent), first), churn)
+                : Baseline.of(List.of(), List.of(), churn);
+        this.level = before.level();
     }
 
     /** Returns the {@link RecoveryMeasures} of a finished run; empty if it has no timed fault. */
@@ -121,10 +112,10 @@ final class Recovery {
             onset = onsetAfter(last);
         }
         List<Measured> measures = new ArrayList<>(List.of(
-                new Measured(RecoveryMeasures.WORST, worst < 0 ? meanBefore : worst),
+                new Measured(RecoveryMeasures.WORST, worst < 0 ? before.share() : worst),
                 new Measured(RecoveryMeasures.RECOVERY, longest / 1e6),
                 new Measured(RecoveryMeasures.UNRECOVERED, unrecovered ? 1 : 0),
-                new Measured(RecoveryMeasures.BEFORE, meanBefore)));
+                new Measured(RecoveryMeasures.BEFORE, before.share())));
         measures.addAll(series.rows());
         return measures;
     }
@@ -178,8 +169,8 @@ final class Recovery {
     }
 
     /**
-     * Returns when the share first exceeds the level in a period, which ends early if a fault cuts paths at once. The mean must exceed
-     * the level too, because single outages may be those of churn.
+     * Returns when the share first exceeds the level in a period, which ends early if a fault cuts paths at once. The outage must
+     * be large or long, because single outages may be those of churn.
      */
     private OptionalLong outageBeforeCut(long fromMicros, long untilMicros) {
         long until = faults.stream()
@@ -187,7 +178,7 @@ final class Recovery {
                 .mapToLong(Recovery::start)
                 .reduce(untilMicros, Math::min);
         List<Step> steps = steps(fromMicros, until);
-        return OutageSeries.mean(steps, share -> share) > level
+        return OutageSeries.mean(steps, share -> share) > before.ordinary() || before.isMostlyExceededIn(steps)
                 ? steps.stream()
                         .filter(step -> step.share() > level)
                         .mapToLong(step -> step.fromMicros() - 1)
@@ -243,11 +234,14 @@ final class Recovery {
             return false;
         }
         List<Step> rest = series.steps(fromMicros, Math.min(until, fromMicros + watchMicros + holdMicros));
-        if (fluctuates) {
+        if (until == endMicros && fromMicros + watchMicros > endMicros && endsInOutage(fromMicros)) {
+            return false;
+        }
+        if (before.fluctuates()) {
             // A dip in the last checks of a run proves nothing.
             boolean dip = fromMicros + holdMicros > endMicros
                     && OutageSeries.max(series.steps(fromMicros - 1, fromMicros)) > level;
-            return !dip && OutageSeries.mean(rest, share -> share > level ? 1 : 0) <= 0.5;
+            return !dip && !before.isMostlyExceededIn(rest);
         }
         long relapseMicros = 0;
         for (Step step : rest) {
@@ -257,5 +251,12 @@ final class Recovery {
             }
         }
         return true;
+    }
+
+    /** Returns whether the run ends in a relapse that is not slight. Nothing shows that it would have been brief. */
+    private boolean endsInOutage(long recoveredMicros) {
+        List<Step> last = steps(Math.max(recoveredMicros, endMicros - holdMicros), endMicros);
+        return OutageSeries.max(steps(endMicros - 1, endMicros)) > level
+                && OutageSeries.mean(last, share -> share) > before.ordinary() + Baseline.SLIGHT;
     }
 }

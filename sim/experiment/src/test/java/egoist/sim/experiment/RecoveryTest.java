@@ -113,7 +113,7 @@ class RecoveryTest {
                 OneSimulation.of(folder, MESH, "faults=[" + faults + "]").run().measures());
     }
 
-    /** A series lists seconds and shares. The last baseline has the mean 0.02 and the deviation 0.04, so its level is 0.1. */
+    /** A series lists seconds and shares. A share that rose to 0.1 before the fault has the level 0.12. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             from a crash          | crash, until: 300s     | 100=0 200=.5 212=.1 230=0 300=.6 320=0 | .6 |  30 | 0
@@ -125,7 +125,11 @@ class RecoveryTest {
             split before          | crash                  | 100=.9 150=.2 200=.5 210=.3 215=.2     | .5 |  15 | 0
             the longest of two    | crash}, {fault: crash, from: 300s | 100=0 200=.5 240=0 300=.2 325=0 | .5 | 40 | 0
             within the tolerance  | crash                  | 100=0 180=.1 200=.5 220=.09 300=.2 340=0 | .5 | 20 | 0
-            beyond the tolerance  | crash                  | 100=0 180=.1 200=.5 220=0 240=.11      | .5 | 200 | 1
+            beyond the tolerance  | crash                  | 100=0 180=.1 200=.5 220=0 240=.13      | .5 | 200 | 1
+            healed before         | crash                  | 100=.7 120=.8 180=0 200=.85 215=.74    | .85 | 200 | 1
+            partly healed before  | crash                  | 100=.7 120=.8 150=.45 200=.85 215=.6   | .85 | 200 | 1
+            a brief outage before | crash                  | 100=0 197=.5 200=.5 215=.4 230=0       | .5 |  30 | 0
+            an open relapse       | crash}, {fault: crash, from: 380s | 100=0 380=.5 383=0 396=.7   | .7 |  20 | 1
             a dip at the end      | crash                  | 100=0 180=.1 200=.5 399=.09            | .5 | 200 | 1
             a slow return         | crash, until: 300s     | 100=0 200=.1 205=0 370=.6 385=0        | .6 |  85 | 0
             a failed return       | crash, until: 300s     | 100=0 200=.1 205=0 370=.6              | .6 | 100 | 1
@@ -141,6 +145,18 @@ class RecoveryTest {
             """)
     void aRecoveryMustLast(String name, String fault, String shares, double worst, int seconds, int unrecovered) {
         assertMeasures(worst, seconds, unrecovered, measures("from: 200s, fault: " + fault, shares));
+    }
+
+    /** Before the fault, churn cuts most paths for a tenth of the time, or the overlay heals. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            crash | 100=0 150=.8 155=0 190=.8 195=0 200=.5 210=.4 | .5 | 200 | 1
+            crash | 100=0 150=.8 155=0 190=.8 195=0 200=.5 210=0  | .5 |  10 | 0
+            crash | 100=.8 160=0 200=.5 210=.4                    | .5 | 200 | 1
+            loss  | 100=0 150=.8 155=0 190=.8 195=0 220=.4        | .4 | 180 | 1
+            """)
+    void underChurnALastingOutageIsNoRecovery(String fault, String shares, double worst, int seconds, int unrecovered) {
+        assertMeasures(worst, seconds, unrecovered, measures("from: 200s, fault: " + fault, shares, 400, true));
     }
 
     @ParameterizedTest
