@@ -223,6 +223,10 @@
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                   </manifestEntries>
                 </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>logback.xml</resource>
+                  <file>${project.basedir}/src/main/resources/logback.xml</file>
+                </transformer>
               </transformers>
             </configuration>
           </execution>
@@ -263,6 +267,9 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <forceCreation>true</forceCreation>
+          <excludes>
+            <exclude>logback.xml</exclude><!-- only for the command; it would configure a program that embeds a node -->
+          </excludes>
         </configuration>
       </plugin>
     </plugins>

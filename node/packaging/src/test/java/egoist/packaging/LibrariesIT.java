@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -116,6 +117,31 @@ class LibrariesIT {
     void theArchiveHasUnderFortyMegabytes() throws IOException {
         long bytes = Files.size(installed.archive());
         assertTrue(bytes < 40_000_000, bytes + " bytes");
+    }
+
+    /** A file at the root of a jar, such as logback.xml, would configure the program that depends on it. */
+    @Test
+    void onlyTheCommandConfiguresTheLog() throws IOException {
+        try (ZipFile command =
+                new ZipFile(installed.home().resolve("lib/egoist-node.jar").toFile())) {
+            assertTrue(command.getEntry("logback.xml") != null);
+        }
+        for (String module : List.of("node", "sim")) {
+            try (Stream<Path> files = Files.list(Installation.ROOT.resolve(module + "/target"));
+                    ZipFile jar = new ZipFile(files.filter(file -> file.getFileName()
+                                    .toString()
+                                    .matches("egoist-" + module + "-[\\d.]+(-SNAPSHOT)?\\.jar"))
+                            .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
+                            .orElseThrow()
+                            .toFile())) {
+                assertEquals(
+                        List.of(),
+                        jar.stream()
+                                .map(ZipEntry::getName)
+                                .filter(name -> name.matches("[^/]+\\.(xml|properties)|.*services/org.slf4j.*"))
+                                .toList());
+            }
+        }
     }
 
     /** A class counts as missing if the whole libraries, which are on this test's class path, have it. */

@@ -25,6 +25,7 @@ import egoist.protocol.policy.runtime.UndeclaredPolicy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,6 +44,7 @@ public final class CheckedPolicy implements PolicyDecorator, AutoCloseable {
     private final UserProgram program;
     private final String file;
     private final WiringPolicy policy;
+    private final ProgramContext context;
     private final AtomicLong decisions = new AtomicLong();
 
     /** Whether an applied decision has given up a link that it could have kept. Copies of this wrapper share it. */
@@ -51,11 +53,17 @@ public final class CheckedPolicy implements PolicyDecorator, AutoCloseable {
     /** The names that the policy has recorded. Copies of this wrapper share them. */
     private final Set<String> names;
 
-    private CheckedPolicy(UserProgram program, WiringPolicy policy, AtomicBoolean replaced, Set<String> names) {
+    private CheckedPolicy(
+            UserProgram program,
+            ProgramContext context,
+            WiringPolicy policy,
+            AtomicBoolean replaced,
+            Set<String> names) {
         this.names = names;
         this.replaced = replaced;
         this.program = program;
         this.file = String.valueOf(program.files().get(0).getFileName());
+        this.context = context;
         this.policy = policy;
     }
 
@@ -63,10 +71,14 @@ public final class CheckedPolicy implements PolicyDecorator, AutoCloseable {
     public static UserProgram in(UserProgram program) {
         UserProgram checked = program.with(made -> {
             RemovedMethods.check((WiringPolicy) made);
-            CheckedPolicy wrapper =
-                    new CheckedPolicy(program, (WiringPolicy) made, new AtomicBoolean(), ConcurrentHashMap.newKeySet());
+            CheckedPolicy wrapper = new CheckedPolicy(
+                    program,
+                    ProgramContext.of(made.getClass()),
+                    (WiringPolicy) made,
+                    new AtomicBoolean(),
+                    ConcurrentHashMap.newKeySet());
             wrapper.checkDeclarations();
-            WiringPolicy own = DeclaredPolicy.of(wrapper);
+            WiringPolicy own = wrapper.context.get(() -> DeclaredPolicy.of(wrapper));
             return DeclaredPolicy.wraps(own) ? own : new UndeclaredPolicy(own);
         });
         return new UserProgram(
@@ -82,7 +94,7 @@ public final class CheckedPolicy implements PolicyDecorator, AutoCloseable {
 
     private void declared(String method, Supplier<@Nullable Object> code) {
         try {
-            if (code.get() == null) {
+            if (context.get(code) == null) {
                 throw new InvalidProgramException(file + ": " + method + "() returned null");
             }
         } catch (RefusalException e) {
@@ -115,8 +127,48 @@ public final class CheckedPolicy implements PolicyDecorator, AutoCloseable {
     /** A policy without a declaration may read the costs and the links, and gets both with partial views too. */
     @Override
     public Reads reads(int degree) {
-        Reads own = policy.reads(degree);
+        Reads own = context.get(() -> policy.reads(degree));
         return own.isDeclared() ? own : Reads.of(Input.LINKS);
+    }
+
+    @Override
+    public LinkUse linkUse() {
+        return context.get(policy::linkUse);
+    }
+
+    @Override
+    public Connectivity connectivity() {
+        return context.get(policy::connectivity);
+    }
+
+    @Override
+    public int degree(int configured, int members) {
+        return context.get(() -> policy.degree(configured, members));
+    }
+
+    @Override
+    public int degree(int configured, int members, int peer) {
+        return context.get(() -> policy.degree(configured, members, peer));
+    }
+
+    @Override
+    public int mostLinks(int degree) {
+        return context.get(() -> policy.mostLinks(degree));
+    }
+
+    @Override
+    public int mostInLinks(int degree) {
+        return context.get(() -> policy.mostInLinks(degree));
+    }
+
+    @Override
+    public int mostRelays() {
+        return context.get(policy::mostRelays);
+    }
+
+    @Override
+    public Optional<String> degreeWarning(int degree) {
+        return context.get(() -> policy.degreeWarning(degree));
     }
 
     /** Returns the names that the policy has recorded so far, in alphabetical order. */
@@ -138,7 +190,7 @@ public final class CheckedPolicy implements PolicyDecorator, AutoCloseable {
     @Override
     public void admit(int peers, int degree) {
         try {
-            policy.admit(peers, degree);
+            context.run(() -> policy.admit(peers, degree));
         } catch (IllegalArgumentException e) {
             throw new RefusalException(String.valueOf(e.getMessage()), e);
         }
@@ -160,7 +212,7 @@ public final class CheckedPolicy implements PolicyDecorator, AutoCloseable {
 
     @Override
     public @Nullable InLinkRule inLinkRule() {
-        InLinkRule rule = policy.inLinkRule();
+        InLinkRule rule = context.<@Nullable InLinkRule>get(policy::inLinkRule);
         return rule == null ? null : (problem, requester) -> checked(rule, problem, requester);
     }
 
@@ -180,7 +232,7 @@ public final class CheckedPolicy implements PolicyDecorator, AutoCloseable {
     /** Runs the user's code, and adds its line and the problem to any failure. */
     private <T> T guarded(WiringProblem problem, Supplier<T> code) {
         try {
-            return code.get();
+            return context.get(code);
         } catch (InvalidProgramException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
@@ -192,7 +244,7 @@ public final class CheckedPolicy implements PolicyDecorator, AutoCloseable {
 
     @Override
     public WiringPolicy around(WiringPolicy other) {
-        return new CheckedPolicy(program, other, replaced, names);
+        return new CheckedPolicy(program, context, other, replaced, names);
     }
 
     @Override
@@ -335,11 +387,13 @@ public final class CheckedPolicy implements PolicyDecorator, AutoCloseable {
     @Override
     public void close() {
         if (policy instanceof AutoCloseable held) {
-            try {
-                held.close();
-            } catch (Exception e) {
-                throw new IllegalStateException(file + " could not be closed", e);
-            }
+            context.run(() -> {
+                try {
+                    held.close();
+                } catch (Exception e) {
+                    throw new IllegalStateException(file + " could not be closed", e);
+                }
+            });
         }
     }
 }

@@ -23,10 +23,12 @@ public final class CheckedRule implements ForwardingRule {
 
     private final String file;
     private final ForwardingRule rule;
+    private final ProgramContext context;
     private final @Nullable Pieces pieces;
     private final AtomicLong decisions = new AtomicLong();
 
-    private CheckedRule(String file, ForwardingRule rule) {
+    private CheckedRule(String file, ProgramContext context, ForwardingRule rule) {
+        this.context = context;
         this.file = file;
         this.rule = rule;
         this.pieces = rule.pieces();
@@ -38,7 +40,10 @@ public final class CheckedRule implements ForwardingRule {
     /** Returns a copy of the program that wraps each rule it creates. */
     public static UserProgram in(UserProgram program) {
         String file = String.valueOf(program.files().get(0).getFileName());
-        return program.with(made -> new CheckedRule(file, (ForwardingRule) made));
+        return program.with(made -> {
+            ProgramContext context = ProgramContext.of(made.getClass());
+            return context.get(() -> new CheckedRule(file, context, (ForwardingRule) made));
+        });
     }
 
     ForwardingRule inner() {
@@ -46,7 +51,7 @@ public final class CheckedRule implements ForwardingRule {
     }
 
     CheckedRule around(ForwardingRule other) {
-        return new CheckedRule(file, other);
+        return new CheckedRule(file, context, other);
     }
 
     /** Describes the input of a forwarding decision for error messages. */
@@ -72,7 +77,7 @@ public final class CheckedRule implements ForwardingRule {
     private Forwarding checked(ForwardingProblem problem) {
         try {
             // The driver reuses its arrays, so a rule that sorts them in place must get copies.
-            Forwarding answer = present(rule.forward(new ForwardingProblem(
+            Forwarding answer = present(context.get(() -> rule.forward(new ForwardingProblem(
                     problem.self(),
                     problem.source(),
                     problem.sender(),
@@ -82,7 +87,7 @@ public final class CheckedRule implements ForwardingRule {
                     problem.mesh().clone(),
                     problem.seed(),
                     problem.topology(),
-                    problem.piece())));
+                    problem.piece()))));
             return answer.checked(problem);
         } catch (InvalidProgramException e) {
             throw e;

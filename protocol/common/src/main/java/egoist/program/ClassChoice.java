@@ -3,16 +3,21 @@ package egoist.program;
 import egoist.config.InvalidProgramException;
 import egoist.config.Nearest;
 import egoist.protocol.parameter.RefusalException;
+import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.sql.Driver;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.ServiceLoader.Provider;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +36,8 @@ final class ClassChoice {
     private static final class Loader extends URLClassLoader {
         /** Egoist exchanges objects of these packages with a program, or shares its log, so both need the same classes. */
         private static final List<String> SHARED = List.of("egoist.", "org.jgrapht.", "org.jheaps.", "org.slf4j.");
+
+        private static final String SERVICES = "META-INF/services/";
 
         private final Map<String, byte[]> classes;
 
@@ -67,6 +74,34 @@ final class ClassChoice {
             return isOwn(path) ? findResource(path) : super.getResource(path);
         }
 
+        /** Egoist's providers of a service implement its own copy of the interface, and so do not fit that of the jars. */
+        @Override
+        public Enumeration<URL> getResources(String path) throws IOException {
+            List<URL> all = Collections.list(findResources(path));
+            if (!path.startsWith(SERVICES)
+                    || !isOwn(path.substring(SERVICES.length()).replace('.', '/') + ".class")) {
+                all.addAll(Collections.list(getParent().getResources(path)));
+            }
+            return Collections.enumeration(all);
+        }
+
+        /** JDBC searches for drivers only once in a process, which may have been before these jars were opened. */
+        void registerDrivers() {
+            if (findResource(SERVICES + "java.sql.Driver") == null) {
+                return;
+            }
+            try {
+                for (Provider<Driver> driver :
+                        ServiceLoader.load(Driver.class, this).stream().toList()) {
+                    if (driver.type().getClassLoader() == this) {
+                        ProgramContext.of(driver.type()).run(driver::get);
+                    }
+                }
+            } catch (ServiceConfigurationError | LinkageError e) {
+                // As on a class path, a broken driver fails only the code that asks for it.
+            }
+        }
+
         /** Returns whether a file comes from the jars. Old ones may hold copies of the JDK's classes, which do not count. */
         private boolean isOwn(String path) {
             return SHARED.stream().noneMatch(path.replace('/', '.')::startsWith)
@@ -89,6 +124,7 @@ final class ClassChoice {
      */
     static Class<?> compiled(String file, Map<String, byte[]> classes, List<Path> jars, Class<?> wanted, String type) {
         Loader loader = new Loader(classes, jars, wanted.getClassLoader());
+        loader.registerDrivers();
         List<Class<?>> found = new ArrayList<>();
         try {
             for (String name : classes.keySet()) {
@@ -103,6 +139,7 @@ final class ClassChoice {
     /** Selects a class from a jar, by name or from the services that the jar declares. */
     static Class<?> packed(String file, List<Path> jars, Class<?> wanted, String type) {
         Loader loader = new Loader(Map.of(), jars, wanted.getClassLoader());
+        loader.registerDrivers();
         String none = "it lists no class in META-INF/services/" + wanted.getName()
                 + "; list it there, or name it with 'class'";
         try {

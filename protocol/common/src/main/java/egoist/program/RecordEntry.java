@@ -57,8 +57,10 @@ final class RecordEntry {
      */
     static Registry.Entry<?> of(
             String name, String file, String about, Map<String, String> descriptions, Class<?> type) {
-        RecordEntry entry = new RecordEntry(file, descriptions, type);
-        return new Registry.Entry<>(name, about, List.copyOf(entry.parameters), entry::create);
+        ProgramContext context = ProgramContext.of(type);
+        RecordEntry entry = context.get(() -> new RecordEntry(file, descriptions, type));
+        return new Registry.Entry<>(
+                name, about, List.copyOf(entry.parameters), given -> context.get(() -> entry.create(given)));
     }
 
     /**

@@ -12,6 +12,7 @@
  *       without running it.
  *   <li>Java: {@code SourceCompiler} compiles a source file in memory, {@code ClassChoice} finds the class to use, and
  *       {@code RecordEntry} turns the components of a Java record into configurable parameters.
+ *       {@code ProgramContext} lets its libraries find their service providers.
  *   <li>Scripts: {@code ScriptPolicy} makes a script a neighbour selection policy, {@code ScriptRule} makes it a
  *       forwarding rule, and {@code MeasureScript} lets it compute results. {@code ScriptPool} holds the script's
  *       {@code ScriptProcess} instances, and {@code ScriptOutput} collects what they print.

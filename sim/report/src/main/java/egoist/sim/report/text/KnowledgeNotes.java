@@ -1,5 +1,6 @@
 package egoist.sim.report.text;
 
+import egoist.program.ProgramContext;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.runtime.PolicyDecorator;
@@ -36,9 +37,10 @@ final class KnowledgeNotes {
         for (Scenario.Chosen<WiringPolicy> policy : scenario.everyPolicy()) {
             WiringPolicy made = policy.made();
             int degree = made.degree(Collections.max(scenario.degrees()), Collections.max(scenario.peers()));
+            WiringPolicy inner = PolicyDecorator.unwrap(made);
             Reads own = policy.selection().program() == null
                     ? Reads.UNDECLARED
-                    : PolicyDecorator.unwrap(made).reads(degree);
+                    : ProgramContext.of(inner.getClass()).get(() -> inner.reads(degree));
             Knowledge knows = own.isDeclared()
                     ? Knowledge.of(own)
                     : PolicyProfile.orOwn(policy.name())
