@@ -59,8 +59,6 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:understood", "1:a bug in Egoist", "2:the file cannot be used, or --out cannot be written"})
 final class DataCommand implements Callable<Integer> {
-    private static final int MAX_ROWS = 100;
-
     private enum Holds {
         stakes,
         links,
@@ -132,7 +130,7 @@ final class DataCommand implements Callable<Integer> {
         }
         Terminal.say(print, new FileSummary(file, network.summary()).line());
         network.summary().warnings().forEach(warning -> Terminal.say(print, "warning: " + warning));
-        odd(network, print);
+        OddRows.line(network).ifPresent(line -> Terminal.say(print, line));
         if (out != null) {
             write(network, quantity, out).forEach(written -> print.println("wrote " + written));
         }
@@ -164,19 +162,6 @@ final class DataCommand implements Callable<Integer> {
         lines.addAll(preview);
         summary.understood().warnings().forEach(warning -> lines.add("warning: " + warning));
         return lines;
-    }
-
-    private static void odd(Measurements network, PrintWriter print) {
-        List<OddRows.Odd> rows = OddRows.of(network);
-        for (OddRows.Odd odd : rows.subList(0, Math.min(rows.size(), MAX_ROWS))) {
-            Terminal.say(
-                    print,
-                    "row " + (odd.row() + 1) + (odd.name().isEmpty() ? "" : " (" + odd.name() + ")") + ": "
-                            + odd.what());
-        }
-        if (rows.size() > MAX_ROWS) {
-            print.println("and " + (rows.size() - MAX_ROWS) + " more rows");
-        }
     }
 
     private static List<Path> write(Measurements network, Quantity quantity, Path target) {

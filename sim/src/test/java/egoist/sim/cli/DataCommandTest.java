@@ -34,15 +34,12 @@ class DataCommandTest {
 
     @Test
     void showsTheSummaryAndSuspiciousRows() throws IOException {
-        String rows = " %% of its pairs are not measured in both directions%n";
         String expected =
                 ("rtt.csv: matrix, 5 nodes, names from the first row and column, round trips in ms, 41.5 to 313"
                                 + " ms, median 189, 15.0 %% not measured; from: rows, to: columns; unit from the default%n"
                                 + "warning: the round trip is missing in one direction for 3 of 10 measured pairs; set 'mirror: true' to use it"
-                                + " for both, or 'mirror: false' if the other direction carries no traffic%nrow 1 (Oslo): 25"
-                                + rows + "row 2 (Rome): 25"
-                                + rows
-                                + "row 3 (Lima): 25" + rows + "row 5 (Perth): 75" + rows)
+                                + " for both, or 'mirror: false' if the other direction carries no traffic%nunusual rows: 4 with over 10 %% of the"
+                                + " pairs not measured in both directions (Oslo, Rome, Lima and 1 more)%n")
                         .formatted();
         assertEquals(
                 expected,
@@ -100,9 +97,10 @@ class DataCommandTest {
     void rowsWithAnUnusualMedianAreReported() throws IOException {
         String matrix = file("far.csv", "0,10,10,10,10\n10,0,10,10,10\n10,10,0,10,10\n2,2,2,0,10\n10,10,40,40,0\n");
         String out = Run.egoist("data", matrix).expect(ExitCodes.OK).out();
-        assertEquals(2, out.lines().filter(line -> line.contains("its median")).count(), out);
+        assertEquals(1, out.lines().filter(line -> line.contains("a median")).count(), out);
         assertTrue(
-                out.contains("row 4: its median is 0.20 times") && out.contains("row 5: its median is 4.00 times"),
+                out.contains(
+                        "1 with a median over 3 times that of all (row 5); 1 with a median under a third of that of all (row 4)"),
                 out);
     }
 

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,6 +82,14 @@ public final class MatrixCleaner {
             String namesOrigin,
             List<String> earlierNotes,
             List<String> earlierWarnings) {
+        List<String> attributes = IntStream.range(0, nodes.size())
+                .filter(row -> NodeRule.isAttribute(nodes.get(row).name())
+                        && Arrays.stream(values[row]).allMatch(value -> value < 0))
+                .mapToObj(row -> nodes.get(row).name())
+                .toList();
+        if (!attributes.isEmpty()) {
+            throw NodeRule.attributes(file.path(), attributes);
+        }
         notes.addAll(earlierNotes);
         warnings.addAll(earlierWarnings);
         Double missing = scale.options().missing();

@@ -1,9 +1,12 @@
 package egoist.sim.data;
 
+import egoist.config.ErrorWording;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds suspicious nodes in a matrix of network measurements, so that the user can check them. A node is reported if
@@ -20,34 +23,46 @@ public final class OddRows {
     private static final double MAX_MEDIAN_RATIO = 3;
     private static final double MAX_ASYMMETRY = 0.5;
 
-    /**
-     * A suspicious row.
-     *
-     * @param row the index, from 0
-     * @param what a description of the finding
-     */
-    public record Odd(int row, String name, String what) {}
+    private static final int MAX_NAMED = 3;
+
+    private enum Finding {
+        UNMEASURED("no pair measured in both directions"),
+        GAPS("over 10 % of the pairs not measured in both directions"),
+        HIGH("a median over 3 times that of all"),
+        LOW("a median under a third of that of all"),
+        ASYMMETRIC("directions that mostly differ by more than half");
+
+        private final String words;
+
+        Finding(String words) {
+            this.words = words;
+        }
+    }
 
     private OddRows() {}
 
-    /** Returns the suspicious rows in order. */
-    public static List<Odd> of(Measurements network) {
+    /** Returns one line that counts the rows with each finding, and names the first; empty if there are none. */
+    public static Optional<String> line(Measurements network) {
         int[][] values = network.values();
         double usual = new MatrixStatistics(values).median();
-        List<Odd> found = new ArrayList<>();
+        Map<Finding, List<String>> found = new EnumMap<>(Finding.class);
         for (int row = 0; row < values.length; row++) {
-            List<String> odd = findings(values, row, usual);
-            if (!odd.isEmpty()) {
-                found.add(new Odd(row, network.nodes().get(row).name(), String.join("; ", odd)));
+            String name = network.nodes().get(row).name();
+            for (Finding finding : findings(values, row, usual)) {
+                found.computeIfAbsent(finding, any -> new ArrayList<>())
+                        .add(name.isEmpty() ? "row " + (row + 1) : name);
             }
         }
-        return found;
+        return found.entrySet().stream()
+                .map(rows -> rows.getValue().size() + " with " + rows.getKey().words + " ("
+                        + ErrorWording.list(rows.getValue(), MAX_NAMED) + ")")
+                .reduce((first, second) -> first + "; " + second)
+                .map("unusual rows: "::concat);
     }
 
-    private static List<String> findings(int[][] values, int row, double usual) {
+    private static Set<Finding> findings(int[][] values, int row, double usual) {
         int others = values.length - 1;
         int missing = 0;
-        int[] measured = new int[others];
         int count = 0;
         int high = 0;
         int low = 0;
@@ -58,7 +73,7 @@ public final class OddRows {
             int backward = values[other][row];
             missing += other != row && (forward < 0 || backward < 0) ? 1 : 0;
             if (forward >= 0) {
-                measured[count++] = forward;
+                count++;
                 high += forward > MAX_MEDIAN_RATIO * usual ? 1 : 0;
                 low += forward * MAX_MEDIAN_RATIO < usual ? 1 : 0;
             }
@@ -67,28 +82,15 @@ public final class OddRows {
                 asymmetric += Math.abs(forward - backward) > MAX_ASYMMETRY * Math.max(forward, backward) ? 1 : 0;
             }
         }
-        List<String> odd = new ArrayList<>();
         if (missing == others) {
-            return List.of("nothing is measured in both directions");
+            return Set.of(Finding.UNMEASURED);
         }
-        if (missing > MAX_MISSING_SHARE * others) {
-            odd.add(percent(missing, others) + " of its pairs are not measured in both directions");
-        }
-        // The row's median is unusual only if about half of its values or more are unusually high or low. Testing
-        // those counts first avoids sorting every row.
-        if (high >= count - count / 2 || low > count / 2) {
-            Arrays.sort(measured, 0, count);
-            double median = measured[count / 2];
-            odd.add(String.format(Locale.ROOT, "its median is %.2f times that of all", median / usual));
-        }
-        if (asymmetric * 2 > compared) {
-            odd.add("the two directions of " + percent(asymmetric, compared)
-                    + " of its pairs differ by more than half");
-        }
-        return odd;
-    }
-
-    private static String percent(int part, int whole) {
-        return Math.round(100.0 * part / whole) + " %";
+        Map<Finding, Boolean> holds = new EnumMap<>(Map.of(
+                Finding.GAPS, missing > MAX_MISSING_SHARE * others,
+                Finding.HIGH, high >= count - count / 2,
+                Finding.LOW, low > count / 2,
+                Finding.ASYMMETRIC, asymmetric * 2 > compared));
+        holds.values().removeIf(each -> !each);
+        return holds.keySet();
     }
 }

@@ -17,7 +17,8 @@
  *   <li>Numbers: {@code Amount}, {@code Unit}, {@code MissingValues} and {@code ValueScale} turn text into values.
  *   <li>Matrices: {@code PairValues} builds a matrix from individual measurements, and {@code Topology} builds one from
  *       the links of a graph. {@code MatrixCleaner} removes placeholders for missing values, and fills in a missing
- *       triangle. {@code NodeLabels} adds the hosts' names from a separate file.
+ *       triangle. {@code NodeLabels} adds the hosts' names from a separate file, and {@code NodeRule} says what is no
+ *       host.
  *   <li>Reports to the user: {@code FileSummary} says how a file was interpreted, with the classes of
  *       {@code egoist.sim.input}. {@code OddRows} finds suspicious hosts, and {@code NeededSettings} makes one refusal
  *       name all missing settings.

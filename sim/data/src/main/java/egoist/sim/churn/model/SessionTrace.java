@@ -64,6 +64,7 @@ record SessionTrace(
         }
         String present =
                 String.format(Locale.ROOT, "a node is present %.0f %% of the time", 100 * up / Math.max(1, all));
+        double[] lengths = seconds.build().toArray();
         return new FileSummary(
                 file,
                 choices.apply(ReadSummary.ofNodes(
@@ -71,8 +72,9 @@ record SessionTrace(
                         nodes.size(),
                         "column of nodes",
                         "sessions",
-                        ValueRange.of(seconds.build().toArray(), "s"),
-                        List.of(present))));
+                        ValueRange.of(lengths, "s"),
+                        List.of(present))),
+                2L * Long.BYTES * lengths.length);
     }
 
     /**

@@ -3,6 +3,7 @@ package egoist.sim.data.format;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.HeapLimit;
 import egoist.sim.data.MissingValues;
+import egoist.sim.data.NodeRule;
 import egoist.sim.data.ReadOptions;
 import egoist.sim.data.Selection;
 import egoist.sim.data.format.LinkFile.Ends;
@@ -151,7 +152,9 @@ final class AdjacencyList {
         AdjacencyList list = new AdjacencyList(file, selection);
         Map<List<String>, List<Ends>> links =
                 LinkFile.oneOverlay(Records.isJson(file) ? list.readJson() : list.readText());
-        ReadSummary summary = LinkFile.summary(links).withChoices(ReadChoices.NONE.withFormat(FORMAT));
+        ReadSummary summary = LinkFile.summary(
+                        links, list.lines.stream().map(Line::node).toList())
+                .withChoices(ReadChoices.NONE.withFormat(FORMAT));
         return new LinkFile(
                 file.path(), links, List.of(), List.of(), NumberMeaning.AUTO, List.of(), false, "", summary);
     }
@@ -162,7 +165,10 @@ final class AdjacencyList {
             input.forEach((node, list) -> add(new Line(
                     file.path().toString(),
                     node,
-                    JsonInput.elements(list).stream().map(String::valueOf).toList())));
+                    JsonInput.elements(list).stream()
+                            .map(String::valueOf)
+                            .filter(name -> !name.isEmpty())
+                            .toList())));
         }
         return links();
     }
@@ -295,7 +301,7 @@ final class AdjacencyList {
                         .anyMatch(nodes::contains)) {
             replaceCells(SPACES::splitAsStream);
         }
-        replaceCells(cell -> nodes.contains(cell) || !(MissingValues.contains(cell) || cell.equals("-1"))
+        replaceCells(cell -> !NodeRule.isEmptyCell(cell.equals("-1") ? "" : cell, any -> nodes.contains(cell))
                 ? Stream.of(name(cell))
                 : Stream.of());
     }

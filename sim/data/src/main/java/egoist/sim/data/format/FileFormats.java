@@ -6,6 +6,7 @@ import egoist.sim.data.DataFile;
 import egoist.sim.data.FileFormat;
 import egoist.sim.data.Measurements;
 import egoist.sim.data.NodeLabels;
+import egoist.sim.data.NodeRule;
 import egoist.sim.data.ReadOptions;
 import egoist.sim.data.Selection;
 import egoist.sim.data.Symmetry;
@@ -54,10 +55,6 @@ public final class FileFormats {
     private static final Pattern WRAPPED_JSON = Pattern.compile("\\s*+(//|```)[^\\n]*+\\s*+[\\[{]");
     private static final Pattern MARKUP = Pattern.compile("(?i)\\s*+<(\\?xml|!doctype|html)");
 
-    /** Matches the beginning of a graph of Graphviz, after any comments. */
-    private static final Pattern DOT = Pattern.compile(
-            "(?is)(\\s++|(//|#)[^\\n]*+|/\\*.*?\\*/)*+(strict\\s++)?(di)?graph(\\s++(\"[^\"]*+\"|\\w++))?\\s*+\\{(?!'|}\\s*+\\S)");
-
     private FileFormats() {}
 
     public static List<FileFormat> all() {
@@ -80,7 +77,7 @@ public final class FileFormats {
     }
 
     private static FileFormat of(DataFile file, Selection selection) {
-        rejectDot(file);
+        UnreadGraphs.reject(file);
         String name = selection.format();
         if (name != null) {
             return named(name);
@@ -97,15 +94,6 @@ public final class FileFormats {
             rejectMarkup(file, "a list of pairs such as from,to,rtt_ms");
         }
         return format.equals(MATRIX) && selection.namesColumns() ? PAIRS : format;
-    }
-
-    /** Rejects DOT, which would otherwise be reported as malformed GML, or be taken for a list of names. */
-    static void rejectDot(DataFile file) {
-        if (!file.isFolder() && DOT.matcher(file.beginning()).lookingAt()) {
-            throw DataException.in(
-                    file.path(),
-                    "is a graph in Graphviz's DOT, which is not read; convert it with gv2gml, or write GraphML");
-        }
     }
 
     /**
@@ -171,7 +159,8 @@ public final class FileFormats {
     }
 
     private static Measurements finish(DataFile file, FileFormat format, Selection selection, Measurements read) {
-        Measurements network = NodeLabels.apply(file, read).withChoices(choices -> choices.withFormat(format.id()));
+        Measurements network = NodeLabels.apply(file, NodeRule.withoutEmptyCells(read))
+                .withChoices(choices -> choices.withFormat(format.id()));
         if (Boolean.TRUE.equals(selection.transpose())) {
             network = Symmetry.transpose(network);
         }

@@ -122,13 +122,20 @@ final class GmlParser {
             boolean directed = members.getOrDefault("directed", "0").matches("1|[tT]rue");
             tables.directedByDefault = (directed && !tables.doubt.isEmpty()) ? null : Boolean.valueOf(directed);
         } else if (inGraph && key.equals("node")) {
-            tables.node(required(members, "a node", "id"), members);
+            String id = required(members, "a node", "id");
+            if (members.getOrDefault("isGroup", "").equals("1")) {
+                tables.containers.add(id);
+            }
+            tables.node(id, members);
         } else if (inGraph && key.equals("edge")) {
-            if (isOfYed
-                    && (!members.containsKey("graphics.targetArrow") || members.containsKey("graphics.sourceArrow"))) {
+            boolean hasArrow = members.containsKey("graphics.targetArrow");
+            if (isOfYed && !hasArrow) {
                 tables.doubt = GraphTables.NO_ARROWS;
             }
-            tables.link(required(members, "an edge", "source"), required(members, "an edge", "target"), members, null);
+            Boolean directed =
+                    isOfYed && hasArrow && members.containsKey("graphics.sourceArrow") ? Boolean.FALSE : null;
+            tables.link(
+                    required(members, "an edge", "source"), required(members, "an edge", "target"), members, directed);
         } else {
             return members;
         }

@@ -5,6 +5,7 @@ import egoist.sim.data.Amount;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.EndRole;
 import egoist.sim.data.HeapLimit;
+import egoist.sim.data.NodeRule;
 import egoist.sim.data.Selection;
 import egoist.sim.data.Table;
 import egoist.sim.data.format.LinkFile.Ends;
@@ -105,8 +106,9 @@ final class GraphFile {
             HeapLimit.require(file.path(), (LinkFile.BYTES_PER_LINK + 60L * row.size()) * nodeRows.size());
             nodeRows.add(row);
         });
-        this.nodes = Node.uniquelyNamed(
-                file.path(), Node.withoutPlaceholders(readNodes(idColumn(table), table.textColumns())));
+        int id = idColumn(table);
+        nodeRows.removeIf(row -> id >= 0 && tables.containers.contains(row.text(id)));
+        this.nodes = Node.uniquelyNamed(file.path(), Node.withoutPlaceholders(readNodes(id, table.textColumns())));
         this.idsOfEnds = idsOfEnds(table);
     }
 
@@ -229,6 +231,10 @@ final class GraphFile {
                 throw row.wrong(
                         "a link has no '" + PairListReader.displayName(from.isEmpty() ? ends.from() : ends.to()) + "'");
             }
+            if (tables.containers.contains(from) || tables.containers.contains(to)) {
+                throw DataException.in(
+                        links.file().path(), NodeRule.linkToContainer(tables.containers.contains(from) ? from : to));
+            }
             Boolean directed = tables.isDirected(row);
             lacksDirection |= directed == null;
             consumer.accept(idsOfEnds.getOrDefault(from, from), idsOfEnds.getOrDefault(to, to), directed, row);
@@ -279,8 +285,8 @@ final class GraphFile {
     List<Column> otherColumns() {
         return links.columns().stream()
                 .filter(column -> !ends.all().contains(column)
-                        && !List.of(EXPORTED, GraphTables.DIRECTED, GraphTables.UNDIRECTED)
-                                .contains(column.title))
+                        && !column.title.equals(EXPORTED)
+                        && !LinkDirection.isStatedBy(column))
                 .toList();
     }
 
@@ -327,7 +333,13 @@ final class GraphFile {
                 exported || format.equals(GraphFormat.EDGE_LIST) ? List.of() : nodes,
                 !lacksDirection,
                 doubt(),
-                described(LinkFile.summary(overlay), null));
+                described(
+                        LinkFile.summary(
+                                overlay,
+                                nodes.stream()
+                                        .map(node -> names.getOrDefault(node.id(), node.id()))
+                                        .toList()),
+                        null));
     }
 
     /** Adds to a summary which attributes and links were used, and which were left out. */

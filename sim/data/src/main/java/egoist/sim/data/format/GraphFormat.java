@@ -49,7 +49,7 @@ record GraphFormat(
 
     /** Returns the format of a file of links, or null if the file is no graph or the settings read it as a table. */
     static @Nullable GraphFormat ofLinks(DataFile file, Selection selection) {
-        FileFormats.rejectDot(file);
+        UnreadGraphs.reject(file);
         String given = selection.format();
         return Stream.of(GRAPHML, EDGE_LIST, GML)
                 .filter(format -> given == null ? format.recognises(file) : format.id.equals(given))

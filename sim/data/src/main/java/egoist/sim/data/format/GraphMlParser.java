@@ -19,6 +19,8 @@ final class GraphMlParser {
     /** Marks the data of an edge that is not drawn with just one arrow at its target. */
     private static final String UNUSUAL_ARROWS = "<arrows>";
 
+    private static final String BOTH_ARROWS = "both";
+
     /** A declared attribute; {@code domain} is the element that it applies to, or "all". */
     private record Key(String name, String domain, boolean isDrawing) {}
 
@@ -26,6 +28,7 @@ final class GraphMlParser {
     private final GraphTables tables;
     private final Map<String, Key> keys = new HashMap<>();
     private final Map<Key, String> defaults = new LinkedHashMap<>();
+    private int nodes;
 
     private GraphMlParser(XmlInput xml, GraphTables tables) {
         this.xml = xml;
@@ -60,7 +63,7 @@ final class GraphMlParser {
                     String direction = xml.attribute("edgedefault");
                     children(direction == null ? null : direction.equals("directed"));
                 }
-                case "node" -> tables.node(xml.required("id"), withDefaults("node", children(directed)));
+                case "node" -> node(directed);
                 case "edge" -> edge(directed);
                 case "data" -> data(data);
                 case "hyperedge" ->
@@ -69,6 +72,16 @@ final class GraphMlParser {
             }
         }
         return data;
+    }
+
+    private void node(@Nullable Boolean directed) {
+        String id = xml.required("id");
+        boolean isBox = xml.attribute("yfiles.foldertype") != null;
+        int before = nodes++;
+        tables.node(id, withDefaults("node", children(directed)));
+        if (isBox || nodes > before + 1) {
+            tables.containers.add(id);
+        }
     }
 
     private void key() {
@@ -111,7 +124,8 @@ final class GraphMlParser {
             } else {
                 if (xml.name().equals("Arrows")
                         && ("none".equals(xml.attribute("target")) || !"none".equals(xml.attribute("source")))) {
-                    data.put(UNUSUAL_ARROWS, "");
+                    boolean both = !"none".equals(xml.attribute("target")) && xml.attribute("source") != null;
+                    data.put(UNUSUAL_ARROWS, both ? BOTH_ARROWS : "");
                 }
                 drawing(data);
             }
@@ -125,7 +139,10 @@ final class GraphMlParser {
         Boolean directed =
                 own == null ? directedByDefault : Boolean.valueOf(own.equalsIgnoreCase("true") || own.equals("1"));
         Map<String, String> data = withDefaults("edge", children(directedByDefault));
-        if (data.remove(UNUSUAL_ARROWS) != null && own == null && Boolean.TRUE.equals(directed)) {
+        String arrows = data.remove(UNUSUAL_ARROWS);
+        if (own == null && BOTH_ARROWS.equals(arrows)) {
+            directed = false;
+        } else if (arrows != null && own == null && Boolean.TRUE.equals(directed)) {
             tables.doubt = GraphTables.NO_ARROWS;
             directed = null;
         }

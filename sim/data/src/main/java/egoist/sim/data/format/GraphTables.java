@@ -4,11 +4,13 @@ import egoist.sim.data.DataFile;
 import egoist.sim.data.Table;
 import egoist.sim.data.TableBuilder;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,11 +21,6 @@ final class GraphTables {
     static final String ID = "id";
     static final String SOURCE = "source";
     static final String TARGET = "target";
-
-    /** The attributes in which a link states its own direction, as in JSON Graph Format and graphology. */
-    static final String DIRECTED = "directed";
-
-    static final String UNDIRECTED = "undirected";
 
     /** The doubt about a drawing of yEd, which declares every graph directed. */
     static final String NO_ARROWS =
@@ -42,6 +39,9 @@ final class GraphTables {
     /** The file and line of a comment that may also be a link of a node with a name such as {@code #a}. */
     Optional<String> doubtfulComment = Optional.empty();
 
+    /** The ids of the boxes that only group other nodes. */
+    final Set<String> containers = new HashSet<>();
+
     private final BitSet directed = new BitSet();
     private final BitSet undirected = new BitSet();
     private int count;
@@ -52,6 +52,10 @@ final class GraphTables {
     }
 
     void node(Map<String, String> attributes) {
+        // Cytoscape names the box around a node.
+        if (!attributes.getOrDefault("data.parent", "").isEmpty()) {
+            containers.add(attributes.get("data.parent"));
+        }
         // An empty row would be skipped, but links may refer to nodes by their positions.
         nodes.add(attributes.values().stream().allMatch(String::isBlank) ? Map.of("", "-") : attributes);
     }
@@ -76,17 +80,11 @@ final class GraphTables {
     /** @param stated null if an attribute of the link or the default of the graph applies */
     void link(Map<String, String> attributes, @Nullable Boolean stated) {
         links.add(attributes);
-        Boolean isDirected = stated != null ? stated : truth(attributes.getOrDefault(DIRECTED, ""));
-        Boolean isUndirected = stated != null ? null : truth(attributes.getOrDefault(UNDIRECTED, ""));
-        if (isUndirected != null) {
-            isDirected = !isUndirected;
-            // Only a graph that is otherwise directed marks its undirected links.
+        Boolean isDirected = stated != null ? stated : LinkDirection.isDirected(attributes);
+        if (stated == null
+                && attributes.entrySet().stream()
+                        .anyMatch(each -> LinkDirection.marksTwoWay(each.getKey(), each.getValue()))) {
             directedByDefault = Objects.requireNonNullElse(directedByDefault, true);
-        }
-        // Gephi states the direction as the type of a link.
-        String type = attributes.getOrDefault("type", attributes.getOrDefault("Type", ""));
-        if (isDirected == null && (type.equalsIgnoreCase(DIRECTED) || type.equalsIgnoreCase(UNDIRECTED))) {
-            isDirected = type.equalsIgnoreCase(DIRECTED);
         }
         if (isDirected != null) {
             (isDirected ? directed : undirected).set(count);

@@ -64,6 +64,7 @@ final class JsonFormat implements FileFormat {
         if (graph.isPresent()) {
             return GraphFormat.json(graph.get()).read(file, options);
         }
+        UnreadGraphs.rejectRecordsWithNeighbours(input);
         Object outline = input.outline();
         for (String key = wrapper(outline); key != null && input.path().size() < MAX_WRAPPERS; key = wrapper(outline)) {
             input = input.at(key);
@@ -190,7 +191,7 @@ final class JsonFormat implements FileFormat {
         return value instanceof String text && Amount.of(text).number() > 0;
     }
 
-    private static boolean isName(Object value) {
+    static boolean isName(Object value) {
         return value instanceof String text
                 && !MissingValues.contains(text)
                 && !Amount.of(text).isNumber();

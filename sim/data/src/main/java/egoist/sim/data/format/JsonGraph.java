@@ -64,10 +64,14 @@ record JsonGraph(JsonInput graph, @Nullable String nodes, String links) {
 
     private static void search(JsonInput input, Object outline, List<JsonGraph> found) {
         Map<String, Object> members = JsonInput.members(outline);
-        Optional<String> links = Stream.of("links", "edges")
+        // Read as a table, a graph with less usual keys would lose the direction that it states.
+        int keys = members.containsKey("directed") ? 3 : 2;
+        Optional<String> links = Stream.of("links", "edges", "connections")
+                .limit(keys)
                 .filter(key -> members.get(key) instanceof List<?>)
                 .findFirst();
-        Optional<String> nodes = Stream.of("nodes", "vertices")
+        Optional<String> nodes = Stream.of("nodes", "vertices", "hosts")
+                .limit(keys)
                 .filter(key -> members.get(key) instanceof List<?> || members.get(key) instanceof Map<?, ?>)
                 .findFirst();
         if (links.isPresent()

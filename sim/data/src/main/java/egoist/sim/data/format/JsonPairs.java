@@ -3,11 +3,15 @@ package egoist.sim.data.format;
 import egoist.sim.data.Amount;
 import egoist.sim.data.DelayKind;
 import egoist.sim.data.Measurements;
+import egoist.sim.data.NodeRule;
 import egoist.sim.data.PairValues;
 import egoist.sim.data.ReadOptions;
 import egoist.sim.data.Unit;
 import egoist.sim.data.ValueScale;
 import egoist.sim.input.DataException;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +36,7 @@ final class JsonPairs {
 
     /** Reads {@code {"a": {"b": 12.3}}}, the response of cloudping.co. */
     Measurements readSenders(String formatName) {
+        rejectAttributes();
         input.forEach((sender, receivers) -> {
             if (receivers instanceof Map<?, ?>) {
                 int from = pairs.node(sender);
@@ -60,6 +65,28 @@ final class JsonPairs {
         });
         return pairs.measurements(formatName, "keys", described())
                 .withChoices(choices -> choices.withColumns("region", "regionTo", "average"));
+    }
+
+    /** A key that is no sender, and has words, a list or an object instead of a number, shows that the senders are records. */
+    private void rejectAttributes() {
+        Set<String> nodes = new HashSet<>();
+        Set<String> attributes = new LinkedHashSet<>();
+        Set<String> measured = new HashSet<>();
+        input.forEach((sender, receivers) -> {
+            nodes.add(sender);
+            JsonInput.members(receivers).forEach((key, value) -> {
+                if (NodeRule.isAttribute(key) || !(value instanceof String) || JsonFormat.isName(value)) {
+                    attributes.add(key);
+                } else {
+                    measured.add(key);
+                }
+            });
+            Measurements.requireSupportedSize(input.file(), Math.max(attributes.size(), measured.size()));
+        });
+        attributes.removeIf(key -> nodes.contains(key) || measured.contains(key));
+        if (!attributes.isEmpty()) {
+            throw NodeRule.attributes(input.file().path(), List.copyOf(attributes));
+        }
     }
 
     private ValueScale described() {

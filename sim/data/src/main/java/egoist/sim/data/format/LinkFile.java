@@ -10,6 +10,7 @@ import egoist.sim.input.NumberMeaning;
 import egoist.sim.input.ReadSummary;
 import egoist.sim.input.ValueRange;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -112,6 +113,9 @@ public record LinkFile(
         } else {
             if (!selection.namesColumns()) {
                 NeighbourBlocks.reject(file);
+                if (Records.isJson(file)) {
+                    UnreadGraphs.rejectRecordsWithNeighbours(new JsonInput(file));
+                }
             }
             boolean adjacency = selection.format() == null
                     ? !selection.namesColumns() && selection.sheet() == null && AdjacencyList.isMarked(file)
@@ -223,7 +227,8 @@ public record LinkFile(
         return "'" + ErrorWording.excerpt(name) + "'";
     }
 
-    static ReadSummary summary(Map<List<String>, List<Ends>> links) {
+    /** @param declared the nodes that the file names apart from its links */
+    static ReadSummary summary(Map<List<String>, List<Ends>> links, Collection<String> declared) {
         Set<String> nodes = new HashSet<>();
         DoubleStream.Builder degrees = DoubleStream.builder();
         UnaryOperator<String> spelling = firstSpelling();
@@ -242,14 +247,24 @@ public record LinkFile(
             nodes.addAll(owned.keySet());
             owned.values().forEach(degrees::add);
         }
+        List<String> unlinked = declared.stream()
+                .map(spelling)
+                .filter(name -> !nodes.contains(name))
+                .distinct()
+                .toList();
+        unlinked.forEach(name -> degrees.add(0));
         String count =
                 ErrorWording.count(links.values().stream().mapToLong(List::size).sum(), "link")
                         + (links.size() > 1 ? " of " + links.size() + " overlays" : "")
-                        + (repeated > 0 ? ", including " + repeated + " repeated" : "");
+                        + (repeated > 0 ? ", including " + repeated + " repeated" : "")
+                        + (unlinked.isEmpty()
+                                ? ""
+                                : "; " + ErrorWording.count(unlinked.size(), "node") + " without a link: "
+                                        + ErrorWording.list(unlinked, 3));
         return ReadSummary.ofNodes(
                 "links",
-                nodes.size(),
-                "ends of the links",
+                nodes.size() + unlinked.size(),
+                unlinked.isEmpty() ? "ends of the links" : "nodes",
                 "links per node",
                 ValueRange.of(degrees.build().toArray(), ""),
                 List.of(count));

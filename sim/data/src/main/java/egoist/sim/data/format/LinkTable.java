@@ -5,6 +5,7 @@ import egoist.sim.data.DataFile;
 import egoist.sim.data.EndRole;
 import egoist.sim.data.HeapLimit;
 import egoist.sim.data.NamePair;
+import egoist.sim.data.NodeRule;
 import egoist.sim.data.Selection;
 import egoist.sim.data.Table;
 import egoist.sim.data.format.LinkFile.Ends;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -92,13 +94,9 @@ final class LinkTable {
         int receiver = ends.to().get(0).index;
         Map<List<String>, List<Ends>> links = new LinkedHashMap<>();
         boolean allUndirected = UNDIRECTED.matcher(table.file().beginning()).lookingAt();
-        // Gephi gives the type of each link.
-        int typed = Table.column(titles, "type");
-        int type = typed >= 0
-                        && table.columns().get(typed).cells.stream()
-                                .allMatch(cell -> cell.matches("(?i)((un)?directed)?"))
-                ? typed
-                : -1;
+        Optional<Column> direction =
+                table.columns().stream().filter(LinkDirection::isStatedBy).findFirst();
+        int type = direction.map(column -> column.index).orElse(-1);
         List<Integer> subject = Stream.concat(
                         ends.all().stream().map(column -> column.index),
                         IntStream.of(setting).filter(column -> column >= 0).boxed())
@@ -112,13 +110,20 @@ final class LinkTable {
         // A crawler writes [] or null for a node whose neighbours it could not get.
         boolean mayListNone = isJson && selection.to() != null;
         long[] count = {0};
+        Predicate<String> sends = name -> table.cells(ends.from().get(0).index).contains(name);
+        List<String> declared = new ArrayList<>();
         table.forEach(ends.from().get(0).index, row -> isLink(row, table, receiver), row -> {
             HeapLimit.require(table.file().path(), LinkFile.BYTES_PER_LINK * ++count[0]);
             String place = table.file().path() + (table.file().isConverted() ? ", record " : ":") + row.line();
             String from = PairListReader.name(row, ends.from());
             String to = PairListReader.name(row, ends.to());
-            if (to.isEmpty() && (from.isEmpty() || Table.isTotal(from) || mayListNone)) {
+            boolean listsNone = to.isEmpty() ? mayListNone : NodeRule.isEmptyCell(to, sends);
+            boolean hasNode = !from.isEmpty() && !Table.isTotal(from);
+            if (listsNone || (to.isEmpty() && !hasNode)) {
                 table.leaveOut("without a link");
+                if (hasNode) {
+                    declared.add(from);
+                }
                 return;
             }
             if (from.isEmpty() || to.isEmpty()) {
@@ -132,7 +137,10 @@ final class LinkTable {
                     .toList();
             Ends link = new Ends(place, from, to, back >= 0 && !row.text(back).isEmpty());
             links.computeIfAbsent(of, any -> new ArrayList<>()).add(link);
-            if (reverses && (allUndirected || (type >= 0 && row.text(type).equalsIgnoreCase("undirected")))) {
+            boolean twoWay = direction
+                    .filter(column -> Boolean.FALSE.equals(LinkDirection.isDirected(column.title, row.text(type))))
+                    .isPresent();
+            if (reverses && (allUndirected || twoWay)) {
                 HeapLimit.require(table.file().path(), LinkFile.BYTES_PER_LINK * ++count[0]);
                 undirected.add(link);
             }
@@ -143,7 +151,7 @@ final class LinkTable {
             }
             addReverses(overlay, undirected);
         }
-        ReadSummary read = LinkFile.summary(links)
+        ReadSummary read = LinkFile.summary(links, declared)
                 .withChoices(ReadChoices.NONE.withColumns(
                         PairListReader.displayName(ends.from()), PairListReader.displayName(ends.to()), ""));
         return new LinkFile(
@@ -158,7 +166,7 @@ final class LinkTable {
                 ofRun
                         || back >= 0
                         || allUndirected
-                        || (type >= 0 && !table.columns().get(type).distinct().isEmpty())
+                        || direction.isPresent()
                         || DIRECTED.matcher(table.file().beginning()).lookingAt(),
                 "",
                 table.described(

@@ -121,7 +121,9 @@ final class Matrix {
 
     /** Describes how the file was read; empty for a generated matrix. */
     List<FileSummary> summary() {
-        return read == null ? List.of() : List.of(new FileSummary(file, read.summary()));
+        return read == null
+                ? List.of()
+                : List.of(new FileSummary(file, read.summary(), (long) Integer.BYTES * size() * size()));
     }
 
     int size() {

@@ -160,7 +160,9 @@ final class MeasuredLoad {
                 .mapToDouble(load -> load / 10.0)
                 .toArray();
         return new FileSummary(
-                file, ReadSummary.ofNodes(format, nodes, "", "loads", ValueRange.of(percent, "%"), List.of()));
+                file,
+                ReadSummary.ofNodes(format, nodes, "", "loads", ValueRange.of(percent, "%"), List.of()),
+                (long) Integer.BYTES * percent.length);
     }
 
     /** A load model together with a description of how its file was read. */

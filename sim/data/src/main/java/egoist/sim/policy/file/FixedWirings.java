@@ -152,7 +152,10 @@ public final class FixedWirings implements PolicyHooks, PolicyHints, LinksFromFi
             return twoWay ? LinkFile.readTwoWay(Path.of(file), selection) : LinkFile.read(Path.of(file), selection);
         });
         if (!links.doubt().isEmpty() && parameters.choice("links").equals("auto") && !links.isSymmetric()) {
-            throw DataException.in(links.file(), links.doubt() + "; set 'links: both-ways' or 'links: one-way'")
+            throw DataException.in(
+                            links.file(),
+                            links.doubt()
+                                    + "; set 'links: both-ways' or 'links: one-way' if that holds for all links; otherwise state the direction of each")
                     .proposing("links", "one-way");
         }
         NumberMeaning numbers =
@@ -179,7 +182,14 @@ public final class FixedWirings implements PolicyHooks, PolicyHints, LinksFromFi
                 .count();
         ReadSummary read = source.relays.explanation().apply(source.links.summary());
         return new FileSummary(
-                source.links.file(), loops == 0 ? read : read.noted(loops + " from a node to itself are left out"));
+                source.links.file(),
+                loops == 0 ? read : read.noted(loops + " from a node to itself are left out"),
+                // Half of what a link needs while it is read stays.
+                LinkFile.BYTES_PER_LINK
+                        / 2
+                        * source.links.links().values().stream()
+                                .mapToLong(List::size)
+                                .sum());
     }
 
     @Override
