@@ -1,5 +1,6 @@
 package egoist.cli;
 
+import egoist.io.FullHeap;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -10,6 +11,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.IFactory;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
 
 /**
  * Sets up the command-line parser (picocli) for {@code egoist sim} and {@code egoist node}, so that both programs print
@@ -43,6 +46,7 @@ public final class CommandLineSetup {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpAutoWidth(true)
                 .setParameterExceptionHandler(new UsageErrors())
+                .setExecutionStrategy(CommandLineSetup::execute)
                 .setExecutionExceptionHandler((exception, failed, parsed) -> report(exception, failed));
         program.getCommandSpec().version(version);
         WholeExamples.in(program);
@@ -65,12 +69,29 @@ public final class CommandLineSetup {
         }
     }
 
-    private static int report(Exception exception, CommandLine failed) {
+    /** The parser passes only exceptions to its handler, and no errors. */
+    private static int execute(ParseResult parsed) {
+        try {
+            return new RunLast().execute(parsed);
+        } catch (OutOfMemoryError e) {
+            if (!FullHeap.caused(e)) {
+                throw e;
+            }
+            return report(e, parsed.commandSpec().commandLine());
+        }
+    }
+
+    private static int report(Throwable exception, CommandLine failed) {
         PrintWriter err = failed.getErr();
         String name = failed.getCommandSpec().root().name();
         if (exception instanceof UserError error) {
             err.println(name + ": " + error.getMessage());
             return error.exitCode();
+        }
+        if (FullHeap.caused(exception)) {
+            err.println(name + ": " + FullHeap.message());
+            err.flush();
+            return ExitCodes.USAGE;
         }
         err.println(name + ": this is a bug in Egoist; please report the text below");
         exception.printStackTrace(err);

@@ -4,6 +4,7 @@ import egoist.cli.Terminal;
 import egoist.cli.Version;
 import egoist.config.InvalidProgramException;
 import egoist.io.DurationText;
+import egoist.io.FullHeap;
 import egoist.io.Shell;
 import egoist.protocol.parameter.RefusalException;
 import egoist.sim.assertion.Assertion;
@@ -283,7 +284,7 @@ final class RunMessages {
         for (RunFolder.Failure failure : folder.failures()) {
             // A user's program tends to fail in the same way in every simulation of a scenario, so print each error
             // message only once.
-            if (failure.cause() instanceof InvalidProgramException
+            if ((failure.cause() instanceof InvalidProgramException || FullHeap.caused(failure.cause()))
                     && again.merge(String.valueOf(failure.cause().getMessage()), 1, Integer::sum) > 1) {
                 continue;
             }
@@ -304,6 +305,9 @@ final class RunMessages {
                         + message.lines().findFirst().orElse(""));
             }
         });
+        if (folder.finished() > 0 && folder.failures().stream().anyMatch(each -> FullHeap.caused(each.cause()))) {
+            err.println("egoist sim: finished simulations are kept, and the same command resumes the run");
+        }
         err.flush();
         return bug;
     }

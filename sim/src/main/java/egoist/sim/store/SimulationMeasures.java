@@ -3,7 +3,9 @@ package egoist.sim.store;
 import egoist.config.InvalidProgramException;
 import egoist.config.Selection;
 import egoist.config.UserProgram;
+import egoist.io.FullHeap;
 import egoist.io.Sha256;
+import egoist.program.ProgramContext;
 import egoist.protocol.parameter.RefusalException;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
@@ -70,7 +72,9 @@ public record SimulationMeasures(Grid grid, Simulation simulation, Path folder) 
             ObjectNode document = JsonMapper.shared().createObjectNode();
             try {
                 Measure measure = (Measure) program(selection).entry().create(selection.values());
-                List<Measure.Result> results = experiment.measure(simulation, folder, measure, stopped);
+                ProgramContext context = ProgramContext.of(measure.getClass());
+                List<Measure.Result> results = experiment.measure(
+                        simulation, folder, history -> context.get(() -> measure.measure(history)), stopped);
                 if (results == null) {
                     return false;
                 }
@@ -92,6 +96,9 @@ public record SimulationMeasures(Grid grid, Simulation simulation, Path folder) 
                 .map(frame -> " line " + frame.getLineNumber())
                 .findFirst()
                 .orElse("");
+        if (FullHeap.caused(failure)) {
+            return file + line + ": " + FullHeap.message();
+        }
         return file + line + ": "
                 + (failure instanceof IllegalArgumentException && failure.getMessage() != null
                         ? failure.getMessage()
@@ -110,7 +117,7 @@ public record SimulationMeasures(Grid grid, Simulation simulation, Path folder) 
                     .put("series", series != null)
                     .putObject("values");
             if (series == null) {
-                values.put("", exact(result.value()));
+                values.put("", Double.toHexString(result.value()));
             } else {
                 series.forEach((time, value) -> values.put(
                         new BigDecimal(NumberText.fixed(time, 6))

@@ -1,6 +1,8 @@
 package egoist.sim.experiment;
 
 import egoist.config.InvalidProgramException;
+import egoist.io.FullHeap;
+import egoist.protocol.parameter.RefusalException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -145,11 +147,17 @@ public final class ExperimentRunner {
         try {
             SimulationResult result = stopped.get() ? null : simulationRun.run(simulation, stopped::get);
             return new Outcome(simulation.index(), result, null);
-        } catch (InvalidProgramException e) {
-            // The signal that stops a run may also have ended the user's program. A real error recurs on resuming.
-            return new Outcome(simulation.index(), null, stopped.get() ? null : e);
-        } catch (RuntimeException e) {
-            return new Outcome(simulation.index(), null, e);
+        } catch (RuntimeException | Error e) {
+            // The memory of this simulation is free again, so the others may still fit.
+            if (FullHeap.caused(e)) {
+                String remedy = threads > 1 ? ", or use fewer threads (-j)" : "";
+                return new Outcome(simulation.index(), null, new RefusalException(FullHeap.message() + remedy, e));
+            } else if (e instanceof RuntimeException failure) {
+                // The signal that stops a run may also have ended the user's program. A real error recurs on resuming.
+                boolean ended = failure instanceof InvalidProgramException && stopped.get();
+                return new Outcome(simulation.index(), null, ended ? null : failure);
+            }
+            throw e;
         }
     }
 

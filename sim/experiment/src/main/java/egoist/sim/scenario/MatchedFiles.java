@@ -98,7 +98,12 @@ final class MatchedFiles {
         new MatchedFiles(scenario).notes().forEach((file, note) -> {
             int last = data.stream().map(FileSummary::file).toList().lastIndexOf(file);
             if (last >= 0) {
-                data.set(last, new FileSummary(file, data.get(last).understood().noted("names: " + note)));
+                data.set(
+                        last,
+                        new FileSummary(
+                                file,
+                                data.get(last).understood().noted("names: " + note),
+                                data.get(last).bytes()));
             }
         });
         return data.equals(scenario.data())

@@ -1,6 +1,7 @@
 package egoist.sim.experiment.estimate;
 
 import egoist.protocol.metric.Metric;
+import egoist.sim.data.FileSummary;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Simulation;
 import egoist.sim.measure.CostTable;
@@ -21,7 +22,7 @@ import java.util.Set;
 
 /**
  * An estimate of the peak heap memory that a set of simulations will need, made before they start. It is accurate to
- * within a factor of two, and does not include the data files that a scenario reads.
+ * within a factor of two, and includes the data files that the scenario has read.
  *
  * <p>Mode {@code protocol} simulates every message, and its memory use peaks while the peers join. Its estimate comes
  * from a formula that was fitted to measurements of that peak.
@@ -81,7 +82,17 @@ public record MemoryEstimate(long bytes, String biggest) {
     public static MemoryEstimate of(Grid grid, List<Simulation> runs, int atOnce) {
         MemoryEstimate simulations = simulations(grid, runs, atOnce);
         MemoryEstimate games = games(grid, runs, atOnce);
-        return games.bytes > simulations.bytes ? games : simulations;
+        MemoryEstimate most = games.bytes > simulations.bytes ? games : simulations;
+        long files = grid.scenarios().values().stream()
+                .flatMap(scenario -> scenario.data().stream())
+                .distinct()
+                .mapToLong(FileSummary::bytes)
+                .sum();
+        return most.bytes == 0
+                ? most
+                : new MemoryEstimate(
+                        most.bytes + files,
+                        (files < MIB ? "" : "data files of " + mebibytes(files) + ", ") + most.biggest);
     }
 
     /**
