@@ -207,7 +207,7 @@ public final class SweepRun {
                 result.entries().filter(entry -> entry.mean().count() == 0).count();
         if (incomplete > 0) {
             folder.note(NoteKind.FEW_SEEDS.note("--until-ci added no seeds for " + incomplete + " of "
-                    + result.entries().count() + " means, because some of their seeds have no value"));
+                    + result.entries().count() + " means, because some of their seeds have no finite value"));
         }
     }
 }

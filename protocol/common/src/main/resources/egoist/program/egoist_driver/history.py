@@ -237,6 +237,14 @@ def number(value: Any, name: str) -> float | None:
     return float(value) if value is not None and math.isfinite(value) else None
 
 
+def single(value: Any, name: str) -> float | str | None:
+    """Like number, but infinity is a result, which JSON can hold only as text."""
+    finite = number(value, name)
+    if finite is None and value is not None and math.isinf(value):
+        return "Infinity" if value > 0 else "-Infinity"
+    return finite
+
+
 def series(value: Any, name: str) -> list[tuple[float | None, float | None]]:
     """Converts pairs of a time and a value, or a dictionary of values by time."""
     pairs = list(value.items() if hasattr(value, "items") else value)
@@ -256,7 +264,7 @@ def results(returned: Any, module: types.ModuleType, default_name: str) -> list[
         if not isinstance(name, str):
             raise TypeError(f"the name of a result must be a text, not {name!r}")
         is_series = isinstance(value, Iterable) and not isinstance(value, (str, bytes)) and getattr(value, "ndim", 1) > 0
-        result: dict[str, Any] = {"name": name, **({"series": series(value, name)} if is_series else {"value": number(value, name)})}
+        result: dict[str, Any] = {"name": name, **({"series": series(value, name)} if is_series else {"value": single(value, name)})}
         for variable in ("unit", "better"):
             declared = getattr(module, variable, "")
             result[variable] = declared.get(name, "") if isinstance(declared, Mapping) else declared

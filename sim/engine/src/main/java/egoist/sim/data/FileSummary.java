@@ -8,9 +8,15 @@ import java.util.List;
 /**
  * The path of a data file, together with a summary of how the simulator interpreted the file, such as its format and
  * unit. The summary is shown to the user, who can then notice a misreading.
+ *
+ * @param bytes the heap that the file's contents take while a study runs; 0 if that is negligible
  */
-public record FileSummary(Path file, ReadSummary understood) {
+public record FileSummary(Path file, ReadSummary understood, long bytes) {
     private static final int MAX_WARNINGS = 10;
+
+    public FileSummary(Path file, ReadSummary understood) {
+        this(file, understood, 0);
+    }
 
     /**
      * Condenses the summaries of several files that are snapshots of one network. The result is the first file's
@@ -42,7 +48,8 @@ public record FileSummary(Path file, ReadSummary understood) {
                         read.missing(),
                         notes,
                         warnings,
-                        read.choices())));
+                        read.choices()),
+                all.stream().mapToLong(FileSummary::bytes).sum()));
     }
 
     /** Returns the summary as one line: {@code rtt.csv: matrix, 40 nodes, ...}. */

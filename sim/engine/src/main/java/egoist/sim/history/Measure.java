@@ -18,7 +18,7 @@ public interface Measure {
     /** Returns the results for one simulation. */
     List<Result> measure(History history);
 
-    /** A named number, or a named series over time. A value that is not finite counts as missing. Immutable. */
+    /** A named number, or a named series over time. NaN counts as missing, as does infinity in a series. Immutable. */
     final class Result {
         private static final Pattern NAME =
                 Pattern.compile("[\\p{L}\\p{N}]([\\p{L}\\p{M}\\p{N} _.%+-]{0,78}[\\p{L}\\p{M}\\p{N}_%])?");

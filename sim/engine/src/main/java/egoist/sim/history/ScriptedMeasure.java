@@ -72,6 +72,9 @@ public record ScriptedMeasure(MeasureScript script) implements Measure {
     }
 
     private static double number(JsonNode value) {
-        return value.isNumber() ? value.asDouble() : Double.NaN;
+        // JSON has no infinite numbers, so a script sends them as text.
+        return value.isNumber() || value.asString("").matches("-?Infinity")
+                ? Double.parseDouble(value.asString(""))
+                : Double.NaN;
     }
 }

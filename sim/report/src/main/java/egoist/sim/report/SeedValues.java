@@ -61,9 +61,15 @@ public record SeedValues(Map<Integer, Double> bySeed) {
         return !bySeed.isEmpty() && !bySeed.containsValue(Double.NaN);
     }
 
-    /** Returns the mean if every seed has a value. */
+    /** Returns the number of seeds whose value is infinite, such as the time of an event that never happened. */
+    public int infinite() {
+        return (int)
+                bySeed.values().stream().filter(value -> value.isInfinite()).count();
+    }
+
+    /** Returns the mean if every seed has a finite value. */
     public Interval result() {
-        return isComplete() ? mean() : Interval.NONE;
+        return isComplete() && infinite() == 0 ? mean() : Interval.NONE;
     }
 
     /** Returns the mean ratio, paired by seed. There is none if any reference is 0, because omitting those would bias it. */
@@ -71,7 +77,9 @@ public record SeedValues(Map<Integer, Double> bySeed) {
         double[] ratios = common(reference).stream()
                 .mapToDouble(seed -> at(seed) / reference.at(seed))
                 .toArray();
-        return Arrays.stream(ratios).allMatch(Double::isFinite) ? Interval.of(ratios) : Interval.NONE;
+        return Arrays.stream(ratios).allMatch(Double::isFinite) && reference.infinite() == 0
+                ? Interval.of(ratios)
+                : Interval.NONE;
     }
 
     /** Returns a copy in which the given seeds should have a value too. */

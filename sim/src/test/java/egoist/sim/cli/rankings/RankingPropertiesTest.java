@@ -60,7 +60,7 @@ class RankingPropertiesTest {
         return switch (verdict) {
             case BEST, NONE -> 2;
             case UNCLEAR, UNTESTED, CANNOT_DIFFER -> 1;
-            case WORSE, CUT_OFF, DELIVERS_LESS, INCOMPLETE, BOUND, REFERENCE -> 0;
+            case WORSE, CUT_OFF, DELIVERS_LESS, NEVER, INCOMPLETE, BOUND, REFERENCE -> 0;
         };
     }
 

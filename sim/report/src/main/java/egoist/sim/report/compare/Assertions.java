@@ -137,6 +137,9 @@ public final class Assertions implements AssertionCaveats {
         if (!own.values().isComplete()) {
             return Optional.of(new Caveat(subject + " lacks some seeds", Double.NaN));
         }
+        if (own.values().infinite() > 0) {
+            return Optional.of(new Caveat(subject + " is infinite in some seeds", Double.NaN));
+        }
         String cause = name(term).equals(RecoveryMeasures.RECOVERY) ? "the end of the run" : "the deadline";
         return own.cutOff()
                 ? Optional.of(new Caveat(subject + " was cut off by " + cause, Double.POSITIVE_INFINITY))
@@ -196,7 +199,10 @@ public final class Assertions implements AssertionCaveats {
                 .filter(Double::isFinite)
                 .toArray();
         boolean untested = margins.length == 1 && values.size() > 1;
-        boolean constant = values.size() == 1 && Judge.areEqual(margins);
+        List<double[]> sides =
+                values.values().stream().map(each -> each.values(each.seeds())).toList();
+        boolean constant = Judge.areEqual(margins)
+                && (sides.size() == 1 || (sides.size() == 2 && Judge.areDistantConstants(sides.get(0), sides.get(1))));
         return !constant
                 && Arrays.stream(margins).anyMatch(each -> each != 0)
                 && (untested || Judge.pValue(margins) >= Ranking.LEVEL);

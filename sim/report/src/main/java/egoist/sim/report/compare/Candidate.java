@@ -7,6 +7,7 @@ import egoist.sim.report.results.Trend;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -68,6 +69,15 @@ public record Candidate(
     /** Returns whether any seed ended before the overlay had recovered from a fault. */
     boolean staysSplit() {
         return mean(ExtraColumns.UNRECOVERED) > 0;
+    }
+
+    /** Describes a mean that is infinite, such as {@code infinite in 2 of 3}; empty for any other. */
+    public Optional<String> infiniteText() {
+        int infinite = values.infinite();
+        int seeds = values.bySeed().size();
+        return Optional.of((values.average() < 0 ? "-" : "") + "infinite"
+                        + (infinite < seeds ? " in " + infinite + " of " + seeds : ""))
+                .filter(text -> infinite > 0 && values.isComplete());
     }
 
     /** Formats the mean of a further column, and marks it if it is only a lower bound. */

@@ -91,8 +91,7 @@ public record Changes(
                                 row.meanB(),
                                 row.difference(),
                                 row.tested(),
-                                row.relative(),
-                                row.relativeHalfWidth(),
+                                row.change(),
                                 row.pValue(),
                                 row.verdict()))
                         .toList(),

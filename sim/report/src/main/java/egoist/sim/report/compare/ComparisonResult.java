@@ -104,6 +104,10 @@ public record ComparisonResult(
             return candidate.treatment();
         }
 
+        public RelativeChange relative() {
+            return change == null ? RelativeChange.NONE : change.change();
+        }
+
         public boolean isAheadByShortfall() {
             return caveats.contains(Caveat.AHEAD_BY_SHORTFALL);
         }

@@ -8,10 +8,9 @@ import egoist.sim.report.Treatment;
  * The result of one statistical test, which compares the mean result of an alternative B, such as a neighbour selection
  * policy, with that of a baseline A. It holds both means, their difference, the p-value and the conclusion.
  *
- * @param difference the mean of B - A; its count is the number of pairs, or 0 if the samples are unpaired
+ * @param difference the mean of B - A; its count is the number of pairs, or 0 if the samples are unpaired. It has
+ *     no interval if that would include 0 although the test's own interval does not
  * @param tested the same on the scale of the test, which is that of the {@link Gaps}
- * @param relative the difference divided by the magnitude of A's mean; NaN if that mean is 0
- * @param relativeHalfWidth half the width of that share's 95 % confidence interval
  * @param pValue adjusted for the number of tests; NaN if no test is possible
  */
 public record Difference(
@@ -20,8 +19,7 @@ public record Difference(
         double meanB,
         Interval difference,
         Interval tested,
-        double relative,
-        double relativeHalfWidth,
+        RelativeChange change,
         double pValue,
         Verdict verdict) {
     /** How B compares with A. */
@@ -36,6 +34,8 @@ public record Difference(
         DELIVERS_LESS("delivers less"),
         /** A leaves out more of what should be delivered, and B's value is not significantly better. */
         DELIVERS_MORE("delivers more"),
+        /** B has the worst possible value in some seeds and A in none, although B is not significantly worse. */
+        NEVER("never"),
         /** B lacks a value for some seeds. The numbers are those of the other seeds. */
         INCOMPLETE("incomplete"),
         /** A lacks a value for some seeds. The numbers are those of the other seeds. */
@@ -59,7 +59,7 @@ public record Difference(
 
         /** Returns whether B is significantly worse than A, or leaves out more. */
         boolean isRegression() {
-            return this == WORSE || this == DELIVERS_LESS || this == INCOMPLETE;
+            return this == WORSE || this == DELIVERS_LESS || this == NEVER || this == INCOMPLETE;
         }
     }
 
@@ -68,14 +68,14 @@ public record Difference(
         return difference.count() > 0;
     }
 
-    /** Formats the change in per cent with its interval, such as {@code +13 +-1}. An interval is never rounded to 0. */
+    /** Returns the difference divided by the magnitude of A's mean; NaN if that mean is 0. */
+    public double relative() {
+        return change.value();
+    }
+
+    /** Formats the change in per cent with its interval. */
     public String changeText() {
-        double percent = 100 * relative;
-        double half = 100 * relativeHalfWidth;
-        int decimals = Math.abs(percent) >= 9.95 ? 0 : percent != 0 && Math.abs(percent) < 0.095 ? 2 : 1;
-        return (percent > 0 ? "+" : "")
-                + NumberText.fixed(percent, decimals)
-                + (half > 0 ? " +-" + NumberText.fixed(Math.max(half, Math.pow(10, -decimals)), decimals) : "");
+        return change.text();
     }
 
     public String pText() {

@@ -19,9 +19,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.inference.TTest;
+import org.apache.commons.math3.stat.ranking.NaturalRanking;
 
 /**
  * Decides whether one alternative B, such as a neighbour selection policy, has a significantly better result than
@@ -66,25 +69,38 @@ public record Judge(
         }
     }
 
-    /** @param tested the mean gap on the scale of the test */
+    /**
+     * @param tested the mean gap on the scale of the test
+     * @param freedom the degrees of freedom of the t-test
+     */
     private record Test(
             double meanA,
             double meanB,
             Interval difference,
             Interval tested,
             boolean ofRatios,
+            double freedom,
             double pValue,
             boolean sameNetwork) {
-        double relative() {
-            return meanA == 0 ? Double.NaN : difference.mean() / Math.abs(meanA);
+
+        /** A level above the usual one calls changes significant whose 95 % interval includes 0, so it gets a narrower one. */
+        double narrowing(double level) {
+            if (level <= Ranking.LEVEL || !(freedom > 0)) {
+                return 1;
+            }
+            TDistribution t = new TDistribution(null, freedom);
+            return t.inverseCumulativeProbability(1 - level / 2) / t.inverseCumulativeProbability(0.975);
         }
 
-        /** The interval of a ratio reaches from exp(mean - half) to exp(mean + half). */
-        double relativeHalfWidth() {
-            if (ofRatios) {
-                return StrictMath.exp(tested.mean()) * StrictMath.sinh(tested.halfWidth());
-            }
-            return meanA == 0 ? Double.NaN : difference.halfWidth() / Math.abs(meanA);
+        RelativeChange change(double level) {
+            return RelativeChange.of(meanA, difference.mean(), tested, ofRatios, narrowing(level));
+        }
+
+        /** The seeds' differences can scatter around 0 although their ratios do not. */
+        Interval agreeingDifference(double level) {
+            boolean contradicts = narrowing(level) * tested.halfWidth() < Math.abs(tested.mean())
+                    && difference.halfWidth() >= Math.abs(difference.mean());
+            return contradicts ? new Interval(difference.count(), difference.mean(), Double.NaN) : difference;
         }
     }
 
@@ -118,7 +134,9 @@ public record Judge(
         for (int i = 0; i < place.length; i++) {
             family.put(
                     members.get(i).key(),
-                    new Significance(adjusted[place[i]], Math.abs(tests.get(i).relative()) <= tolerance));
+                    new Significance(
+                            adjusted[place[i]],
+                            Math.abs(tests.get(i).change(level).value()) <= tolerance));
         }
         return family;
     }
@@ -235,6 +253,14 @@ public record Judge(
         return (values.average() - other.values().average()) * (moreIsBetter(other) ? 1 : -1) > 0;
     }
 
+    /** Returns whether a seed has the worst possible value, as when the policy never converged. */
+    boolean isNever(Candidate candidate) {
+        return candidate
+                .values()
+                .bySeed()
+                .containsValue(moreIsBetter(candidate) ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY);
+    }
+
     boolean moreIsBetter(Candidate candidate) {
         return Outcomes.moreIsBetter(outcome, candidate.treatment().metric());
     }
@@ -260,15 +286,58 @@ public record Judge(
         Pairing how = pairing.apply(pair.b.treatment(), common);
         double[] a = ofA.values(how.paired ? common : ofA.seeds());
         double[] b = ofB.values(how.paired ? common : ofB.seeds());
+        if (DoubleStream.concat(Arrays.stream(a), Arrays.stream(b)).anyMatch(Double::isInfinite)) {
+            return testOfRanks(how, a, b);
+        }
+        boolean fixed = how.paired && hasFixedLinks(pair.a) && hasFixedLinks(pair.b);
+        boolean certain = areDistantConstants(a, b) || (fixed && isConstantCost(a) && isConstantCost(b));
+        return test(how, a, b, scale.apply(a, b), certain);
+    }
+
+    /** An infinite value has no distance from the others, but it has a rank among them. */
+    private static Test testOfRanks(Pairing how, double[] a, double[] b) {
+        double[] ranks = new NaturalRanking()
+                .rank(DoubleStream.concat(Arrays.stream(a), Arrays.stream(b)).toArray());
+        double[] ofA = Arrays.copyOf(ranks, a.length);
+        double[] ofB = Arrays.copyOfRange(ranks, a.length, ranks.length);
+        Test test = test(how, ofA, ofB, new Gaps(ofA, ofB, false), isAlwaysInfinite(a, b) || isAlwaysInfinite(b, a));
         double meanA = Interval.of(a).mean();
         double meanB = Interval.of(b).mean();
-        Gaps gaps = scale.apply(a, b);
+        double gap = test.tested.mean();
+        double byRanks = gap == 0 ? 0 : gap * Double.POSITIVE_INFINITY;
+        Interval difference = new Interval(
+                test.difference.count(), Double.isNaN(meanB - meanA) ? byRanks : meanB - meanA, Double.NaN);
+        return new Test(meanA, meanB, difference, test.tested, false, test.freedom, test.pValue, test.sameNetwork);
+    }
+
+    private static boolean isAlwaysInfinite(double[] values, double[] others) {
+        return values.length > 1
+                && Arrays.stream(values).allMatch(value -> Double.isInfinite(value) && value == values[0])
+                && Arrays.stream(others).noneMatch(Double::isInfinite);
+    }
+
+    /**
+     * Returns whether each side has one value in all seeds, and the two are too far apart to be the faces of a coin, or
+     * neighbouring counts or shares, which repeat by chance.
+     */
+    static boolean areDistantConstants(double[] a, double[] b) {
+        if (!areEqual(a) || !areEqual(b)) {
+            return false;
+        }
+        double less = Math.min(a[0], b[0]);
+        double more = Math.max(a[0], b[0]);
+        return more - less > 1 + Welch.ROUNDING || (less > 0 && more / less > 2 + Welch.ROUNDING);
+    }
+
+    /** @param certain whether a gap cannot be due to chance */
+    private static Test test(Pairing how, double[] a, double[] b, Gaps gaps, boolean certain) {
+        double meanA = Interval.of(a).mean();
+        double meanB = Interval.of(b).mean();
         if (how.paired) {
             Interval difference = Interval.of(new Gaps(a, b, false).bySeed());
             double[] tested = gaps.bySeed();
-            boolean certain = hasFixedLinks(pair.a) && hasFixedLinks(pair.b) && isConstantCost(a) && isConstantCost(b);
             double p = certain && tested[0] != 0 ? 0 : pValue(tested);
-            return new Test(meanA, meanB, difference, Interval.of(tested), gaps.ofRatios(), p, true);
+            return new Test(meanA, meanB, difference, Interval.of(tested), gaps.ofRatios(), a.length - 1, p, true);
         }
         BiFunction<double[], double[], Welch> unpaired = how.recorded ? Welch::ofOne : Welch::of;
         Welch welch = unpaired.apply(gaps.a(), gaps.b());
@@ -278,7 +347,8 @@ public record Judge(
                 unpaired.apply(a, b).difference(),
                 welch.difference(),
                 gaps.ofRatios(),
-                how.sameNetwork ? welch.pValue() : Double.NaN,
+                welch.freedom(),
+                !how.sameNetwork ? Double.NaN : certain && meanA != meanB ? 0 : welch.pValue(),
                 how.sameNetwork);
     }
 
@@ -315,6 +385,9 @@ public record Judge(
             // One large seed can move the mean against the ratios, and then neither side wins.
             byOutcome = (difference > 0) == moreIsBetter(pair.b) ? Difference.Verdict.BETTER : Difference.Verdict.WORSE;
         }
+        if (isNever(pair.b) && !isNever(pair.a) && byOutcome != Difference.Verdict.WORSE) {
+            byOutcome = Difference.Verdict.NEVER;
+        }
         Difference.Verdict verdict = test.sameNetwork
                 ? whyUntested(pair).orElse(verdict(pair, byOutcome))
                 : Difference.Verdict.OTHER_NETWORK;
@@ -322,10 +395,9 @@ public record Judge(
                 pair.b.treatment(),
                 test.meanA,
                 test.meanB,
-                test.difference,
+                test.agreeingDifference(level),
                 test.tested,
-                test.relative(),
-                test.relativeHalfWidth(),
+                test.change(level),
                 p,
                 verdict);
     }

@@ -120,7 +120,9 @@ final class OutcomeValues {
                         && column.getValue().seeds().isEmpty());
         return new Candidate(
                 at,
-                values(),
+                values().with(
+                                observations.withInfinite(treatment, MeasureLabels.labelled(label, plain)),
+                                (finite, stored) -> Double.isInfinite(stored) ? stored : finite),
                 observations.planned(treatment),
                 beside,
                 missing(),

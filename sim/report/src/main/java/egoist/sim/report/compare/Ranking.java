@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -90,14 +91,18 @@ public record Ranking(
             Verdict alternative = verdict(pair.b(), test);
             // A candidate that delivers much less is still ranked if it has lost anyway. If it delivers much less than
             // the leader, it is excluded only if the test of that pair says so.
+            boolean never = verdicts.get(pair.b().treatment()) == Verdict.NEVER;
             if (farShort.contains(pair.b().treatment())
+                    && !never
                     && (alternative == Verdict.WORSE
                             || (Judge.hasLargeShortfall(pair.b(), pair.a())
                                     && test != Difference.Verdict.DELIVERS_LESS))) {
                 verdicts.remove(pair.b().treatment());
             }
-            // A competitor that cannot win does not keep the leader from winning.
-            if (verdicts.putIfAbsent(pair.b().treatment(), alternative) == null || alternative == Verdict.WORSE) {
+            // A competitor that cannot win does not keep the leader from winning, unless only a few seeds put it last.
+            if (verdicts.putIfAbsent(pair.b().treatment(), alternative) == null
+                    || alternative == Verdict.WORSE
+                    || never) {
                 Verdict leader = switch (alternative) {
                     case WORSE -> Verdict.BEST;
                     case CUT_OFF -> Verdict.UNCLEAR;
@@ -131,6 +136,8 @@ public record Ranking(
                         each.treatment(), isBound(each, setting, judge.outcome()) ? Verdict.BOUND : Verdict.REFERENCE);
             } else if (!each.values().isComplete()) {
                 verdicts.put(each.treatment(), Verdict.INCOMPLETE);
+            } else if (judge.isNever(each)) {
+                verdicts.put(each.treatment(), Verdict.NEVER);
             } else if (alternatives.stream().anyMatch(alternative -> judge.isBarredBy(each, alternative))) {
                 verdicts.put(each.treatment(), Verdict.DELIVERS_LESS);
             } else if (alternatives.stream()
@@ -184,11 +191,14 @@ public record Ranking(
                         Arrays::compare);
     }
 
-    /** Those without a result come last. */
+    /** Those without a result come last. Infinite means are ordered by their number of infinite seeds. */
     private static Comparator<Candidate> byMean(ResultColumn outcome) {
-        return Comparator.comparingDouble(each -> !each.values().isComplete()
+        ToDoubleFunction<Candidate> loss = each -> !each.values().isComplete()
                 ? Double.NaN
                 : (Outcomes.moreIsBetter(outcome, each.treatment().metric()) ? -1 : 1)
-                        * each.values().average());
+                        * each.values().average();
+        return Comparator.comparingDouble(loss)
+                .thenComparingDouble(each ->
+                        Math.signum(loss.applyAsDouble(each)) * each.values().infinite());
     }
 }

@@ -90,10 +90,12 @@ final class RankingColumns {
         double[] means =
                 result.entries().mapToDouble(entry -> entry.mean().mean()).toArray();
         NumberStyle style = NumberStyle.of(units.contains("") ? 4 : 3, means).separating(means);
-        return entry -> (entry.candidate().cutOff() && entry.mean().count() > 0
-                        ? "over " + style.text(entry.mean().mean())
-                        : style.text(entry.mean().mean(), entry.mean().halfWidth()))
-                + (units.size() > 1 ? " " + unit(entry) : "");
+        Function<Entry, String> finite =
+                entry -> (entry.candidate().cutOff() && entry.mean().count() > 0
+                                ? "over " + style.text(entry.mean().mean())
+                                : style.text(entry.mean().mean(), entry.mean().halfWidth()))
+                        + (units.size() > 1 ? " " + unit(entry) : "");
+        return entry -> entry.candidate().infiniteText().orElseGet(() -> finite.apply(entry));
     }
 
     /** The change of a lower bound is a lower bound too, which has no interval. */
@@ -128,6 +130,10 @@ final class RankingColumns {
         }
         if (result.entries().anyMatch(entry -> entry.mean().count() > 1)) {
             lines.add("+- gives the 95 % confidence interval");
+        }
+        if (result.entries().map(ofTest(Difference::changeText)).anyMatch(cell -> cell.endsWith(")"))) {
+            lines.add("parentheses give both ends of a change's "
+                    + NumberText.text(100 - 100 * Math.max(result.level(), Ranking.LEVEL)) + " % confidence interval");
         }
         return lines;
     }

@@ -128,9 +128,7 @@ public final class RankingTable {
         table.add("unit", columns::unit);
         table.add("cut_off", entry -> entry.candidate().cutOff());
         table.add("verdict", entry -> entry.verdict().word());
-        table.add(
-                "relative",
-                entry -> entry.change() == null ? Double.NaN : entry.change().relative());
+        table.add("relative", entry -> entry.relative().value());
         table.add(
                 "p",
                 entry -> entry.change() == null ? Double.NaN : entry.change().pValue());
@@ -142,9 +140,7 @@ public final class RankingTable {
                                         column.compareTo(ExtraColumns.SOURCE_DOWN) >= 0 ? column : ExtraColumns.WORST)))
                 .forEach(column ->
                         table.add(column.field, entry -> entry.candidate().mean(column)));
-        table.add(
-                "relative_ci95",
-                entry -> entry.change() == null ? Double.NaN : entry.change().relativeHalfWidth());
+        table.add("relative_ci95", entry -> entry.relative().halfWidth());
         table.addAxes(
                 result.settings()
                         .get(0)
@@ -161,6 +157,7 @@ public final class RankingTable {
                     EstimatedShares.COLUMN,
                     entry -> shares.percent(entry.treatment().point().toString()));
         }
+        RelativeChange.addEnds(table, ComparisonResult.Entry::relative);
         return table;
     }
 

@@ -148,9 +148,14 @@ public record RankingText(ComparisonResult comparisonResult) {
 
     /** Returns the leader of a setting, and the competitors that could lead with the same mean. */
     private static List<ComparisonResult.Entry> tied(ComparisonResult.Setting setting) {
-        double best = setting.leader().mean().mean();
+        ComparisonResult.Entry leader = setting.leader();
         return setting.entries().stream()
-                .filter(entry -> entry.competes() && entry.mean().mean() == best && !entry.isAheadByShortfall())
+                .filter(entry -> entry.competes() && !entry.isAheadByShortfall())
+                .filter(entry -> leader.candidate().values().infinite() > 0
+                        ? entry.candidate()
+                                .infiniteText()
+                                .equals(leader.candidate().infiniteText())
+                        : entry.mean().mean() == leader.mean().mean())
                 .toList();
     }
 
@@ -167,13 +172,16 @@ public record RankingText(ComparisonResult comparisonResult) {
                 || entries.stream().skip(1).allMatch(entry -> entry.verdict().isOfMesh())) {
             return "";
         }
+        if (leader.verdict() == Verdict.NEVER) {
+            return "There is no winner, because no result is finite.";
+        }
         if (!leader.competes()) {
             return "Nothing can be ranked.";
         }
         if (leader.verdict() == Verdict.CUT_OFF) {
             return "There is no winner, because even the best time is cut off.";
         }
-        if (!entries.get(1).competes()) {
+        if (entries.stream().skip(1).noneMatch(entry -> entry.competes() || entry.verdict() == Verdict.NEVER)) {
             return name(leader) + " is the only one that can be ranked.";
         }
         if (leader.verdict() == Verdict.CANNOT_DIFFER) {

@@ -124,7 +124,7 @@ record SweepGrid(ComparisonResult result, String axis, RankingColumns columns) {
             case UNCLEAR -> "? may be best";
             case CANNOT_DIFFER -> "= cannot differ";
             case DELIVERS_LESS -> "< delivers less, so it cannot win";
-            case CUT_OFF, INCOMPLETE -> "! cannot win, see the notes";
+            case CUT_OFF, NEVER, INCOMPLETE -> "! cannot win, see the notes";
             case BOUND, REFERENCE -> "^ links to all peers, not ranked";
             case WORSE, UNTESTED, NONE -> " ";
         };

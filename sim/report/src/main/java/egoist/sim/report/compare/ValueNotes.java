@@ -35,6 +35,7 @@ record ValueNotes(ComparisonResult result) {
                         noPath(),
                         unsettled(),
                         smallPenalty(),
+                        never(),
                         incomplete(),
                         unclearShortfall(),
                         failingShortfall(),
@@ -127,6 +128,22 @@ record ValueNotes(ComparisonResult result) {
                 && entry.candidate().mean(ExtraColumns.DELIVERED) < 100;
         return note(NoteKind.SMALL_PENALTY, applies, "the penalty is so small that it rewards missing paths with ", "")
                 .map(note -> note.advising(Remedy.set("penalty", 0).followedBy(" to get one that exceeds every path")));
+    }
+
+    private Optional<Note> never() {
+        Predicate<ComparisonResult.Entry> applies = entry -> entry.verdict() == Verdict.NEVER;
+        String name = MeasureLabels.plain(result.outcome().name());
+        String reason = name.equals(ResultColumn.REST_EPOCH.name())
+                ? "the peers never stopped changing links"
+                : name.matches("(propagation|reception|broadcast)-.*")
+                        ? "too many peers were never reached"
+                        : "the result is infinite";
+        boolean always = result.entries()
+                .filter(applies)
+                .map(entry -> entry.candidate().values())
+                .allMatch(values -> values.infinite() == values.seeds().size());
+        return note(
+                NoteKind.UNRANKED, applies, "ranked last: ", ", because " + reason + (always ? "" : " in some seeds"));
     }
 
     private Optional<Note> incomplete() {

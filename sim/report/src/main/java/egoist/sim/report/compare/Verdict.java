@@ -24,9 +24,10 @@ public enum Verdict {
     CUT_OFF("cut off", "the deadline or the end of the run came first, so the true time is longer and cannot win"),
     CANNOT_DIFFER("cannot differ", "is the same run as another %s", "; the note gives the reason"),
     DELIVERS_LESS("delivers less", "so much less than another %s that this may explain its result, so it cannot win"),
+    NEVER("never", "the event never happened in some seeds, or their result is infinite, so it ranks last"),
     INCOMPLETE(
             "incomplete",
-            "some seeds have no value, as when a simulation failed, a message never got so far or the measure does not apply, so it cannot win"),
+            "some seeds have no value, as when a simulation failed or the measure does not apply, so it cannot win"),
     BOUND("bound", "links to all peers whatever k is, so it does not compete, and none has better paths"),
     REFERENCE("reference", "links to all peers whatever k is, so it does not compete, but it can be beaten"),
     /** No test is possible, because the treatment has no value or no competitor. */
@@ -59,7 +60,7 @@ public enum Verdict {
 
     /** Returns whether a treatment with this verdict is ranked. */
     boolean competes() {
-        return !isOfMesh() && this != INCOMPLETE && this != DELIVERS_LESS;
+        return !isOfMesh() && this != INCOMPLETE && this != NEVER && this != DELIVERS_LESS;
     }
 
     /** Explains the verdicts that occur in a table, given a noun for what is compared and the mark of the winner. */

@@ -9,8 +9,9 @@ import org.apache.commons.math3.stat.StatUtils;
  *
  * @param difference mean of B minus mean of A, with a count of 0 because there are no pairs
  * @param pValue two-sided p-value; NaN if a sample has fewer than two values
+ * @param freedom the degrees of freedom; 0 if no t-test was made
  */
-record Welch(Interval difference, double pValue) {
+record Welch(Interval difference, double pValue, double freedom) {
     /** A spread below this share of a difference comes from rounding, because result files have nine digits. */
     static final double ROUNDING = 1e-5;
 
@@ -32,7 +33,7 @@ record Welch(Interval difference, double pValue) {
         double difference = StatUtils.mean(b) - StatUtils.mean(a);
         double[] sample = a.length == 1 ? b : a;
         return sample.length < 2
-                ? new Welch(new Interval(0, difference, Double.NaN), Double.NaN)
+                ? new Welch(new Interval(0, difference, Double.NaN), Double.NaN, 0)
                 : test(
                         difference,
                         Math.sqrt(StatUtils.variance(sample) * (1 + 1.0 / sample.length)),
@@ -43,7 +44,7 @@ record Welch(Interval difference, double pValue) {
     static Welch of(double[] a, double[] b) {
         double difference = StatUtils.mean(b) - StatUtils.mean(a);
         if (a.length < 2 || b.length < 2) {
-            return new Welch(new Interval(0, difference, Double.NaN), Double.NaN);
+            return new Welch(new Interval(0, difference, Double.NaN), Double.NaN, 0);
         }
         double errorA = StatUtils.variance(a) / a.length;
         double errorB = StatUtils.variance(b) / b.length;
@@ -55,10 +56,10 @@ record Welch(Interval difference, double pValue) {
 
     private static Welch test(double difference, double error, double freedom, double ifConstant) {
         if (error <= ROUNDING * Math.abs(difference)) {
-            return new Welch(new Interval(0, difference, 0), difference == 0 ? 1 : ifConstant);
+            return new Welch(new Interval(0, difference, 0), difference == 0 ? 1 : ifConstant, 0);
         }
         TDistribution t = new TDistribution(freedom);
         double p = 2 * t.cumulativeProbability(-Math.abs(difference) / error);
-        return new Welch(new Interval(0, difference, t.inverseCumulativeProbability(0.975) * error), p);
+        return new Welch(new Interval(0, difference, t.inverseCumulativeProbability(0.975) * error), p, freedom);
     }
 }

@@ -94,7 +94,7 @@ public final class LatexTable {
             cells.add(marked(row.policy(), verdict)
                     + (row.value(ResultColumn.UNCONVERGED) > 0 ? "$^\\circ$" : "")
                     + caveats.map(all -> all.marks(row.treatment())).orElse("")
-                    + (verdict == Verdict.INCOMPLETE || verdict == Verdict.DELIVERS_LESS
+                    + (verdict == Verdict.INCOMPLETE || verdict == Verdict.NEVER || verdict == Verdict.DELIVERS_LESS
                             ? " (" + verdict.word() + ")"
                             : ""));
             figures.values().forEach(figure -> cells.add(number(row, rows, figure)));

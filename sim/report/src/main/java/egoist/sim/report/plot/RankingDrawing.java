@@ -7,6 +7,7 @@ import egoist.sim.report.compare.Difference;
 import egoist.sim.report.compare.RankingTable;
 import egoist.sim.report.compare.RankingText;
 import egoist.sim.report.compare.ReachCurves;
+import egoist.sim.report.compare.RelativeChange;
 import egoist.sim.report.compare.TradeOff;
 import egoist.sim.report.figure.PolicyStyle;
 import egoist.sim.report.figure.ValueAxis;
@@ -98,9 +99,11 @@ record RankingDrawing(
         }
         for (ComparisonResult.Entry entry :
                 change || origin() > 0 ? setting.entries() : List.<ComparisonResult.Entry>of()) {
-            Interval bar = bar(entry);
-            double half = Double.isNaN(bar.halfWidth()) ? 0 : bar.halfWidth();
-            scale = scale.with(Double.NaN, bar.mean() - half).with(Double.NaN, bar.mean() + half);
+            Bar bar = bar(entry);
+            // The upper end of a ratio can be so far away that it would flatten the bars.
+            scale = scale.with(Double.NaN, bar.value)
+                    .with(Double.NaN, bar.low)
+                    .with(Double.NaN, Math.min(bar.high, bar.value + 2 * (bar.value - bar.low)));
         }
         return scale;
     }
@@ -113,17 +116,16 @@ record RankingDrawing(
         return !change && isRatio ? 1 : 0;
     }
 
-    private Interval bar(ComparisonResult.Entry entry) {
-        Difference test = entry.change();
-        if (!change) {
-            return entry.mean();
+    /** The end of a bar, and those of its interval; each is NaN if there is none. */
+    private record Bar(double value, double low, double high) {}
+
+    private Bar bar(ComparisonResult.Entry entry) {
+        if (change) {
+            RelativeChange share = entry.relative();
+            return new Bar(100 * share.value(), 100 * share.low(), 100 * share.high());
         }
-        return test == null || test.meanA() == 0
-                ? Interval.NONE
-                : new Interval(
-                        entry.mean().count(),
-                        100 * test.relative(),
-                        100 * test.difference().halfWidth() / Math.abs(test.meanA()));
+        Interval mean = entry.mean();
+        return new Bar(mean.mean(), mean.mean() - mean.halfWidth(), mean.mean() + mean.halfWidth());
     }
 
     @Override
@@ -209,20 +211,16 @@ record RankingDrawing(
 
     private void paintBar(
             Graphics2D graphics, ComparisonResult.Entry entry, DoubleUnaryOperator x, double y, double height) {
-        Interval value = bar(entry);
-        if (value.count() > 0) {
+        Bar bar = bar(entry);
+        if (!Double.isNaN(bar.value)) {
             double start = x.applyAsDouble(origin());
-            double end = x.applyAsDouble(value.mean());
+            double end = x.applyAsDouble(bar.value);
             graphics.setColor(color(entry));
             graphics.fill(new Rectangle2D.Double(Math.min(start, end), y - height / 2, Math.abs(end - start), height));
         }
         graphics.setColor(Legend.INK);
-        if (value.count() > 1 && !entry.candidate().cutOff()) {
-            graphics.draw(new Line2D.Double(
-                    x.applyAsDouble(value.mean() - value.halfWidth()),
-                    y,
-                    x.applyAsDouble(value.mean() + value.halfWidth()),
-                    y));
+        if (!Double.isNaN(bar.low) && !entry.candidate().cutOff()) {
+            graphics.draw(new Line2D.Double(x.applyAsDouble(bar.low), y, x.applyAsDouble(bar.high), y));
         }
     }
 }

@@ -20,8 +20,15 @@ public final class MeasureColumn {
 
     private MeasureColumn() {}
 
-    /** Visits every value of {@code measures.csv}, named {@code measure[:at]}. */
+    /** Visits every value of {@code measures.csv}, named {@code measure[:at]}. An infinite one counts as missing. */
     public static void forEach(ResultFolder folder, Visitor visitor) {
+        forEachWithInfinite(
+                folder,
+                (treatment, seed, name, value) ->
+                        visitor.visit(treatment, seed, name, Double.isFinite(value) ? value : Double.NaN));
+    }
+
+    static void forEachWithInfinite(ResultFolder folder, Visitor visitor) {
         CsvTable.forEach(folder.axes(), folder.directory().resolve("measures.csv"), row -> {
             String at = row.text("at");
             visitor.visit(

@@ -81,7 +81,7 @@ public final class ObservationTable {
         }
         read.addManifest();
         if (whole) {
-            MeasureColumn.forEach(folder, read::add);
+            MeasureColumn.forEachWithInfinite(folder, read::add);
             folder.groupRuns().forEach(read::addGroup);
             read.addCountsOfZero();
         }
@@ -113,7 +113,7 @@ public final class ObservationTable {
         names.add(name);
         table.computeIfAbsent(treatment, key -> new LinkedHashMap<>())
                 .computeIfAbsent(name, key -> new HashMap<>())
-                .put(seed, Double.isFinite(value) ? value : Double.NaN);
+                .put(seed, value);
     }
 
     private void addCountsOfZero() {
@@ -311,8 +311,34 @@ public final class ObservationTable {
         return table.getOrDefault(treatment, Map.of()).keySet();
     }
 
-    /** Returns the values of an outcome for all finished seeds of a treatment. */
+    /** Returns the values of an outcome for all finished seeds of a treatment. An infinite one counts as missing. */
     public SeedValues values(Treatment treatment, String name) {
+        return stored(treatment, name).map(value -> Double.isFinite(value) ? value : Double.NaN);
+    }
+
+    /** Like {@link #values}, but with the infinite values. The time of an event that never happened is infinite too. */
+    public SeedValues withInfinite(Treatment treatment, String name) {
+        String plain = MeasureLabels.plain(name);
+        SeedValues values = stored(treatment, name);
+        if (plain.equals(ResultColumn.REST_EPOCH.name())) {
+            return neverBelowOne(values, values(treatment, ResultColumn.UNCONVERGED.name()));
+        }
+        if (!names(treatment).contains(name) || own(name).isPresent()) {
+            return values;
+        }
+        if (plain.matches("(propagation|reception)-.*-ms(:.*)?")) {
+            String reached = MeasureLabels.labelled(MeasureLabels.label(name), "propagation-reached");
+            return neverBelowOne(values, values(treatment, reached));
+        }
+        return plain.startsWith("broadcast-finish-s") ? neverBelowOne(values, values.map(any -> 0)) : values;
+    }
+
+    /** The files leave a time empty if the share that it waits for was not reached. */
+    private static SeedValues neverBelowOne(SeedValues times, SeedValues shares) {
+        return times.with(shares, (time, share) -> Double.isNaN(time) && share < 1 ? Double.POSITIVE_INFINITY : time);
+    }
+
+    private SeedValues stored(Treatment treatment, String name) {
         Map<Integer, Double> values = table.getOrDefault(treatment, Map.of()).getOrDefault(name, Map.of());
         double absent = isZeroIfAbsent(name) ? 0 : Double.NaN;
         return SeedValues.of(

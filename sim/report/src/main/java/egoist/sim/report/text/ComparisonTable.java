@@ -15,6 +15,7 @@ import egoist.sim.report.compare.ExtraColumns;
 import egoist.sim.report.compare.FaultLines;
 import egoist.sim.report.compare.RankingNotes;
 import egoist.sim.report.compare.RankingTable;
+import egoist.sim.report.compare.RelativeChange;
 import egoist.sim.report.results.FolderNames;
 import egoist.sim.report.text.ResultTable.Format;
 import egoist.sim.result.NumberStyle;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -84,6 +86,7 @@ public final class ComparisonTable {
         }
         Map<Treatment, ComparisonResult.Sides> sides = result.sides();
         addDelivered(csv, sides);
+        RelativeChange.addEnds(csv, Difference::change);
         return switch (format) {
             case TABLE ->
                 text(tests, result.mode(), names, format, sides, columns)
@@ -173,16 +176,12 @@ public final class ComparisonTable {
         }
         table.addLeft("policy", row -> row.treatment().policy() + place(row.treatment()));
         table.endKeys();
-        table.add(
-                names.a + unit,
-                row -> over(sides, row, ComparisonResult.Sides::a) + style(row).text(row.meanA()));
-        table.add(
-                names.b + unit,
-                row -> over(sides, row, ComparisonResult.Sides::b) + style(row).text(row.meanB()));
+        table.add(names.a + unit, row -> mean(sides, row, ComparisonResult.Sides::a, row.meanA()));
+        table.add(names.b + unit, row -> mean(sides, row, ComparisonResult.Sides::b, row.meanB()));
         if (form != Form.ONLY_CHANGE) {
             table.add(
                     "difference" + unit, row -> style(row).text(row.difference().mean()));
-            table.add("+-95 %", row -> style(row).text(row.difference().halfWidth()));
+            table.add("+-95 %", ComparisonTable::halfWidth);
         }
         table.add("change %", Difference::changeText);
         table.add("p", Difference::pText);
@@ -196,13 +195,17 @@ public final class ComparisonTable {
         return table;
     }
 
-    /** Returns the word that precedes a mean if it is only a lower bound. */
-    private static String over(
+    /** Formats the mean of one side, and says if it is infinite or only a lower bound. */
+    private static String mean(
             Map<Treatment, ComparisonResult.Sides> sides,
             Difference row,
-            Function<ComparisonResult.Sides, Candidate> side) {
-        ComparisonResult.Sides both = sides.get(row.treatment());
-        return both != null && side.apply(both).cutOff() ? "over " : "";
+            Function<ComparisonResult.Sides, Candidate> side,
+            double mean) {
+        Optional<Candidate> own =
+                Optional.ofNullable(sides.get(row.treatment())).map(side);
+        return own.flatMap(Candidate::infiniteText)
+                .orElse((own.filter(Candidate::cutOff).isPresent() ? "over " : "")
+                        + style(row).text(mean));
     }
 
     private static double delivered(
@@ -242,6 +245,7 @@ public final class ComparisonTable {
         OutputTable<Difference> rows = identified(comparison.rows(), Difference::treatment, true);
         addNumbers(rows);
         addDelivered(rows, sides);
+        RelativeChange.addEnds(rows, Difference::change);
         Map<String, Object> document = new LinkedHashMap<>();
         document.put("quantity", comparison.quantity().toString());
         document.put("same_seed", comparison.sameSeed());
@@ -285,11 +289,20 @@ public final class ComparisonTable {
         table.add("verdict", ComparisonTable::verdict);
     }
 
+    /** Rounding must not let an interval reach 0. */
+    private static String halfWidth(Difference row) {
+        double size = Math.abs(row.difference().mean());
+        double half = row.difference().halfWidth();
+        String text = style(row).text(half);
+        double shown = Double.isFinite(size) ? Double.parseDouble(style(row).text(size)) : size;
+        return half < size && Double.parseDouble(text) >= shown ? "under " + text : text;
+    }
+
     /** Only values that are the same in every seed are known not to differ. */
     private static String verdict(Difference row) {
         boolean equal = row.verdict() == Difference.Verdict.SAME
                 && row.difference().mean() == 0
-                && !(row.difference().halfWidth() > 0);
+                && !(row.tested().halfWidth() > 0);
         return equal ? "equal" : row.verdict().toString();
     }
 

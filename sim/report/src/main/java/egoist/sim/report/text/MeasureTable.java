@@ -48,7 +48,10 @@ public final class MeasureTable {
                         && row.value().count() > 0)
                 .toList();
         Map<String, Double> greatest = new HashMap<>();
-        shown.forEach(row -> greatest.merge(row.measure(), Math.abs(row.value().mean()), Math::max));
+        shown.stream()
+                .filter(row -> Double.isFinite(row.value().mean()))
+                .forEach(row ->
+                        greatest.merge(row.measure(), Math.abs(row.value().mean()), Math::max));
         if (shown.isEmpty()) {
             return "";
         }
@@ -96,6 +99,9 @@ public final class MeasureTable {
 
     private static String cell(MeasureSummary.Row row, NumberStyle style, boolean cutOff) {
         Interval value = row.value();
+        if (Double.isInfinite(value.mean())) {
+            return value.mean() < 0 ? "-infinite" : "infinite";
+        }
         return (cutOff ? "over " + style.text(value.mean()) : style.text(value.mean(), value.halfWidth()))
                 + (value.count() < row.seeds() ? " (" + value.count() + " of " + row.seeds() + " seeds)" : "");
     }

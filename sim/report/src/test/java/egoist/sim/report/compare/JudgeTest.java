@@ -53,13 +53,13 @@ class JudgeTest {
         Difference ratios =
                 tests(new double[] {50, 100, 200}, new double[] {61, 119, 243}).get(0);
         assertEquals(0.0016552622, ratios.pValue(), 1e-9);
-        assertEquals(0.0400711214, ratios.relativeHalfWidth(), 1e-7);
+        assertEquals(0.0400711214, ratios.change().halfWidth(), 1e-7);
         assertEquals("+21 +-4", ratios.changeText());
         assertEquals(Difference.Verdict.WORSE, ratios.verdict());
         Difference differences =
                 tests(new double[] {0, 100, 200}, new double[] {11, 119, 243}).get(0);
         assertEquals(0.1270465293, differences.pValue(), 1e-9);
-        assertEquals(0.4136916010, differences.relativeHalfWidth(), 1e-7);
+        assertEquals(0.4136916010, differences.change().halfWidth(), 1e-7);
     }
 
     @Test
