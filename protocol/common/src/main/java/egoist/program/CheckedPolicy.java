@@ -1,5 +1,6 @@
 package egoist.program;
 
+import java.util.function.Predicate;
 import egoist.config.InvalidProgramException;
 import egoist.config.UserProgram;
 import egoist.protocol.overlay.Wiring;
@@ -169,6 +170,11 @@ public final class CheckedPolicy implements PolicyDecorator, AutoCloseable {
     @Override
     public Optional<String> degreeWarning(int degree) {
         return context.get(() -> policy.degreeWarning(degree));
+    }
+
+    @Override
+    public boolean anyPart(Predicate<WiringPolicy> test) {
+        return context.get(() -> PolicyDecorator.super.anyPart(test));
     }
 
     /** Returns the names that the policy has recorded so far, in alphabetical order. */
