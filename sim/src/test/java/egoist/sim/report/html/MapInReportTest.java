@@ -97,6 +97,9 @@ class MapInReportTest {
                                 row.getField("peer"),
                                 row.getField("neighbour")));
             }
+            page.find("#topology-choices label:nth-of-type(5) input").click();
+            page.await("topology.share() === 1");
+            assertEquals(0, page.number("topology.drawn('dropped').length"), "listed links are drawn only once");
             page.assertNoComplaints();
         }
     }

@@ -1,5 +1,6 @@
 package egoist.sim.report.compare;
 
+import java.util.HashMap;
 import egoist.sim.measure.MeasureLabels;
 import egoist.sim.report.NumberText;
 import egoist.sim.report.Summary;
@@ -87,15 +88,23 @@ final class RankingColumns {
 
     Function<Entry, String> means() {
         List<String> units = result.entries().map(this::unit).distinct().toList();
-        double[] means =
-                result.entries().mapToDouble(entry -> entry.mean().mean()).toArray();
-        NumberStyle style = NumberStyle.of(units.contains("") ? 4 : 3, means).separating(means);
-        Function<Entry, String> finite =
-                entry -> (entry.candidate().cutOff() && entry.mean().count() > 0
-                                ? "over " + style.text(entry.mean().mean())
-                                : style.text(entry.mean().mean(), entry.mean().halfWidth()))
-                        + (units.size() > 1 ? " " + unit(entry) : "");
-        return entry -> entry.candidate().infiniteText().orElseGet(() -> finite.apply(entry));
+        Map<String, NumberStyle> styles = new HashMap<>();
+        return entry -> entry.candidate().infiniteText().orElseGet(() -> {
+            NumberStyle style = styles.computeIfAbsent(unit(entry), this::style);
+            return (entry.candidate().cutOff() && entry.mean().count() > 0
+                        ? "over " + style.text(entry.mean().mean())
+                        : style.text(entry.mean().mean(), entry.mean().halfWidth()))
+                + (units.size() > 1 ? " " + unit(entry) : "");
+        });
+    }
+
+    /** Each unit has its own decimals, because loads below 1 would give a bandwidth six digits. */
+    private NumberStyle style(String unit) {
+        double[] means = result.entries()
+                .filter(entry -> unit(entry).equals(unit))
+                .mapToDouble(entry -> entry.mean().mean())
+                .toArray();
+        return NumberStyle.of(unit.isEmpty() ? 4 : 3, means).separating(means);
     }
 
     /** The change of a lower bound is a lower bound too, which has no interval. */

@@ -158,6 +158,7 @@ public final class RankingTable {
                     entry -> shares.percent(entry.treatment().point().toString()));
         }
         RelativeChange.addEnds(table, ComparisonResult.Entry::relative);
+        table.add("result", entry -> text.title(entry.treatment().metric()));
         return table;
     }
 

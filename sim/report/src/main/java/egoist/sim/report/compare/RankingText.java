@@ -1,5 +1,7 @@
 package egoist.sim.report.compare;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import egoist.io.TextWidth;
 import egoist.sim.report.NumberText;
 import egoist.sim.report.Treatment;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
  */
 public record RankingText(ComparisonResult comparisonResult) {
 
+    private static final Pattern SEVERAL_VALUES = Pattern.compile("([\\w.-]++) ?= ?([^\\s|]++(?:\\|[^\\s|]++)++)");
     private static final int MAX_NAMES = 8;
 
     /** Returns a heading such as {@code Time until 90 % have a message, by policy, in mode protocol}. */
@@ -55,6 +58,11 @@ public record RankingText(ComparisonResult comparisonResult) {
     /** Returns what all settings share, and how to read the numbers. */
     public String caption() {
         List<String> parts = new ArrayList<>(shared());
+        // The page shows the selected values themselves.
+        parts.replaceAll(part -> SEVERAL_VALUES
+                .matcher(part)
+                .replaceAll(match -> Matcher.quoteReplacement(
+                        match.group(2).split("\\|", -1).length + " values of " + match.group(1))));
         parts.addAll(seeds());
         parts.add(direction());
         return String.join(", ", parts);

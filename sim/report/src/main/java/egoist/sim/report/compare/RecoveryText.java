@@ -1,5 +1,6 @@
 package egoist.sim.report.compare;
 
+import egoist.sim.report.results.RunPeriod;
 import egoist.io.DurationText;
 import egoist.sim.report.Treatment;
 import egoist.sim.report.figure.Period;
@@ -101,7 +102,13 @@ public final class RecoveryText {
             events.computeIfAbsent(fault.from(), time -> new ArrayList<>()).add("the start of the " + fault.name());
             events.computeIfAbsent(fault.until(), time -> new ArrayList<>()).add("the end of the " + fault.name());
         }
-        events.keySet().removeIf(time -> !endsOutage(shares, time + seconds));
+        // The last check precedes the end of the run.
+        double end = manifest.path(RunPeriod.FIELD)
+                .path(treatment.point().toString())
+                .path(RunPeriod.DURATION)
+                .asDouble(shares.lastKey());
+        events.keySet()
+                .removeIf(time -> Math.abs(time + seconds - end) >= TOLERANCE_SECONDS && !endsOutage(shares, time + seconds));
         return events.entrySet().stream()
                 .filter(event -> events.size() == 1)
                 .map(event -> event.getValue().stream().distinct().collect(Collectors.joining(" and ")) + " at "
@@ -112,7 +119,6 @@ public final class RecoveryText {
     private static boolean endsOutage(NavigableMap<Double, Double> shares, double time) {
         Map.Entry<Double, Double> before = shares.floorEntry(time - TOLERANCE_SECONDS);
         Map.Entry<Double, Double> after = shares.floorEntry(time + TOLERANCE_SECONDS);
-        return Math.abs(time - shares.lastKey()) < TOLERANCE_SECONDS
-                || (before != null && after != null && after.getValue() < before.getValue());
+        return before != null && after != null && after.getValue() < before.getValue();
     }
 }

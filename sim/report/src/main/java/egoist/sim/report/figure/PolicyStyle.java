@@ -12,8 +12,8 @@ import java.util.Map;
 
 /**
  * The colour, dash pattern and marker with which charts draw the curve of a neighbour selection policy. A built-in
- * policy has the same dashes and marker in every experiment, so it can be recognized in greyscale print. It also keeps
- * its colour, unless another policy in the experiment has a similar one. The colours follow the palette of Okabe and
+ * policy has the same dashes and marker in every experiment, so it can be recognized in greyscale print. The ten most
+ * common ones keep their colours beside any other built-in policy; the others do unless a similar one is taken. The colours follow the palette of Okabe and
  * Ito, adjusted to show on both white and black.
  *
  * @param color colour as {@code #rrggbb}
@@ -24,6 +24,20 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
     /** The first four and the grey of the full mesh most often appear together, and so are furthest apart. */
     private static final List<String> COLORS =
             List.of("#d55e00", "#4488ff", "#009e73", "#9933bb", "#c08a00", "#3aa6b9", "#8c6d46", "#5f6fd0", "#c4517a");
+
+    /**
+     * The colours of the other policies that are compared most often. They differ from each other and from the first four
+     * above, so that none of these ten ever gives way to another.
+     */
+    private static final Map<String, String> RESERVED = Map.of(
+            "bounded-best-response", "#dd0044",
+            "close-random", "#99aa00",
+            "bitcoin", "#5533ff",
+            "scramble", "#44aabb",
+            "gossipsub", "#33bb77",
+            "perigee-subset", "#885511");
+
+    private static final int FIRST_COLORS = 4;
 
     private static final List<List<Integer>> DASHES = List.of(
             List.of(),
@@ -90,6 +104,7 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
         List<String> order = new ArrayList<>(policies);
         order.sort(Comparator.comparing((String policy) -> !own.contains(policy))
                 .thenComparing(policy -> declared(policy) == PolicyProfile.NO_STYLE)
+                .thenComparing(policy -> declared(policy) >= FIRST_COLORS && !RESERVED.containsKey(policy))
                 .thenComparingInt(PolicyStyle::declared));
         // The full mesh stays grey, like its bar in a ranking.
         Palette palette = new Palette(COLORS);
@@ -116,7 +131,8 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
             return MESH;
         }
         if (declared(policy) != PolicyProfile.NO_STYLE) {
-            return styleAt(declared(policy));
+            PolicyStyle style = styleAt(declared(policy));
+            return new PolicyStyle(RESERVED.getOrDefault(policy, style.color), style.dash, style.marker);
         }
         List<Integer> taken = new ArrayList<>();
         policies.forEach(label -> taken.add(declared(label)));
@@ -138,9 +154,12 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
         Map<String, PolicyStyle> styles = new LinkedHashMap<>(given);
         Palette palette = new Palette(COLORS);
         given.values().stream().map(PolicyStyle::color).distinct().forEach(palette::take);
+        // The further curves share their charts only with each other, which counts when the colours run out.
+        Palette further = new Palette(COLORS);
         for (String name : names) {
             PolicyStyle style = styleAt(styles.size());
-            styles.computeIfAbsent(name, any -> new PolicyStyle(palette.take(style.color), List.of(), style.marker));
+            styles.computeIfAbsent(
+                    name, any -> new PolicyStyle(further.take(palette.take(style.color)), List.of(), style.marker));
         }
         return styles;
     }

@@ -69,7 +69,9 @@ public record ValueAxis(double from, double to, double step) {
         if (lowest < 0) {
             return between(min, reach);
         }
-        double end = Math.min(reach, MAX_END_FACTOR * max);
+        // An interval can exceed 100 %, but a share cannot.
+        double limit = figure.words().yLabel().contains("(%") && max <= 100 ? 100 : Double.POSITIVE_INFINITY;
+        double end = Math.min(Math.min(reach, limit), MAX_END_FACTOR * max);
         return between(
                 min > BROKEN_AXIS_SHARE * end && end < Double.POSITIVE_INFINITY ? min - (end - min) / 4 : 0, end);
     }

@@ -1,5 +1,6 @@
 package egoist.sim.report.html;
 
+import egoist.sim.report.figure.Figures;
 import static egoist.sim.report.html.ReportData.number;
 
 import egoist.sim.report.Interval;
@@ -25,12 +26,13 @@ final class ModeData {
     static Map<String, Object> of(ModeSummary summary, Map<String, OwnOutcome> own) {
         List<ModeSummary.Row> rows = summary.main();
         Map<String, Integer> decimals = ModeTables.decimals(rows);
+        boolean penalty = hasPenalty(summary);
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("names", summary.modes());
         data.put(
                 "rows",
                 rows.stream()
-                        .map(row -> row(row, title(row, own), summary.modes(), decimals))
+                        .map(row -> row(row, title(row, own, penalty), summary.modes(), decimals))
                         .toList());
         return data;
     }
@@ -52,7 +54,10 @@ final class ModeData {
     }
 
     /** Returns the title of a row, with words in place of the key of a measure. */
-    static String title(ModeSummary.Row row, Map<String, OwnOutcome> own) {
+    static String title(ModeSummary.Row row, Map<String, OwnOutcome> own, boolean penalty) {
+        if (row.figure().equals(ResultColumn.COST.name()) && penalty) {
+            return ModeTables.title(row).replaceFirst("^cost", "cost with penalty");
+        }
         if (Outcomes.figure(row.figure()).isPresent()) {
             return ModeTables.title(row);
         }
@@ -64,6 +69,19 @@ final class ModeData {
         return measure.title()
                 + (row.figure().startsWith("propagation-") ? " on the final links" : "")
                 + (unit.isEmpty() ? "" : " (" + unit + ")");
+    }
+
+    /** Returns whether a penalty makes any cost differ from that of the existing paths. */
+    static boolean hasPenalty(ModeSummary summary) {
+        return Figures.groups(
+                        summary.rows().stream()
+                                .filter(row -> row.figure().matches("(path-)?cost")
+                                        && !row.treatment().widerIsBetter())
+                                .toList(),
+                        ModeSummary.Row::treatment)
+                .values()
+                .stream()
+                .anyMatch(costs -> !costs.get(0).values().equals(costs.get(costs.size() - 1).values()));
     }
 
     private static List<@Nullable BigDecimal> pair(Interval value) {

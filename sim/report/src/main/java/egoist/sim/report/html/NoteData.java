@@ -1,5 +1,6 @@
 package egoist.sim.report.html;
 
+import egoist.sim.result.NoteKind;
 import egoist.sim.report.compare.ComparisonResult;
 import egoist.sim.report.compare.FolderComparisons;
 import egoist.sim.report.compare.RankingNotes;
@@ -22,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Builds the lists of caveats that the HTML report shows with the simulation results. Each caveat appears once.
  * Important caveats are shown beside the table that ranks the compared alternatives, and the others in a collapsed
- * section.
+ * section. The warnings about live simulations also stand at every number that comes from those.
  */
 final class NoteData {
     private static final Pattern FAULT = Pattern.compile("(?<!['\\w])faults\\[(\\d{1,6})](?!\\.\\w)");
@@ -51,7 +52,11 @@ final class NoteData {
         // The notes of a recording say what it has missed.
         (FolderModes.isRecording(folder) ? open : folded).addAll(background(manifest));
         folded.removeAll(open);
-        return new TreeMap<>(Map.of("open", inWords(open), "folded", inWords(folded)));
+        List<Note> distortions = stored.stream()
+                .filter(note -> note.kind() == NoteKind.DISTORTED || note.kind().isWarning())
+                .toList();
+        return new TreeMap<>(
+                Map.of("open", inWords(open), "folded", inWords(folded), "live", Note.texts(Note.merged(distortions))));
     }
 
     /** Calls the faults by their number, because a reader of the page may not know the scenario. A key to set stays as it is. */

@@ -117,6 +117,8 @@ final class RankingData {
                 point.name(),
                 "footnotes",
                 Remark.footnotes(Map.of(point.name(), List.of(RankedValues.remark(result, point.entry())))),
+                "remark",
+                RankedValues.remark(result, point.entry()).text(),
                 "competes",
                 point.competes(),
                 "at",

@@ -170,8 +170,9 @@ final class SideBySide {
             cells.add(Cell.of(row.ratio(), ""));
             rows.add(new Row(ComparedAxis.coordinates(row.treatment()), cells));
         }
+        boolean penalty = ModeData.hasPenalty(summary);
         List<String> titles =
-                shown.stream().map(row -> ModeData.title(row, own)).toList();
+                shown.stream().map(row -> ModeData.title(row, own, penalty)).toList();
         return Optional.of(new Table(
                 "modes",
                 title(titles, "mode"),

@@ -6,10 +6,14 @@
 const MAX_OPEN_SETTINGS = 4;
 const MAX_HEAD_LETTERS = 300;
 
+/** A description adds the warnings about live simulations itself. */
+const rankingNotes = () => data.notes.open.filter(note => !data.notes.live.includes(note));
+
 /** Returns the button that saves some rows of the ranking, with the columns of 'egoist sim compare --format csv'. */
 function answerTools(title, setting, rows) {
   const columns = Object.keys(data.answer.settings[0].rows[0].values);
-  return toolRow(csvButton(() => describe(title, setting), () => [columns, ...rows.map(row => columns.map(column => row.values[column]))]));
+  return toolRow(csvButton(() => describe(`${title} by ${rows[0]?.values.result ?? 'result'}`, setting, { footnotes: rankingNotes() }),
+    () => [columns, ...rows.map(row => columns.map(column => row.values[column]))]));
 }
 
 /** Returns the row of a setting's leader, and those that are tied with it. */

@@ -29,7 +29,7 @@ function estimateNotes(points) {
   });
 }
 
-const asSentence = words => words[0].toUpperCase() + words.slice(1) + '.';
+const asSentence = words => words[0].toUpperCase() + words.slice(1).replace(/\.$/, '') + '.';
 
 /**
  * Returns the title, the run and its mode, a sentence on the seeds and intervals, the footnotes, and the columns that say the same in CSV.
@@ -45,12 +45,14 @@ function describe(result, chosen, { hidden = [], intervals = '', footnotes = [],
   const parts = [...Object.entries(setting).flatMap(entry => settingWords(...entry)), ...(hidden.length ? ['without ' + hidden.join(' and ')] : [])];
   const counts = ofFirstSeed ? [1] : distinct(row => row.seeds).sort((a, b) => a - b), seeds = [...new Set([counts[0], counts.at(-1)])].join(' to ');
   const percents = points.flatMap(point => data.estimates[point]?.percent ?? []);
+  const warnings = (setting.mode ?? 'live') === 'live' ? data.notes.live.map(note => 'warning: ' + note) : [];
+  const notes = [...warnings, ...footnotes, ...data.groupNotes, ...estimateNotes(points)].map(asSentence).join(' ');
   return {
     title: result + inBrackets(parts.join(', ')),
     run: data.meta.name + ', ' + ('mode' in setting ? 'mode ' + setting.mode : data.meta.mode),
     basis: ofFirstSeed ? 'From the first seed only.' : seeds === '1' ? 'From 1 seed, so there are no intervals.'
       : `From ${seeds} seeds; ${intervals ? intervals + ' are 95\u00a0% confidence intervals' : 'no intervals are shown'}.`,
-    footnotes: [...footnotes, ...data.groupNotes, ...estimateNotes(points)].map(asSentence).join(' '),
-    columns: { ...setting, seeds, ...(percents.length ? { estimated_percent: Math.max(...percents) } : {}) }
+    footnotes: notes,
+    columns: { ...setting, seeds, ...(percents.length ? { estimated_percent: Math.max(...percents) } : {}), ...(notes ? { notes } : {}) }
   };
 }

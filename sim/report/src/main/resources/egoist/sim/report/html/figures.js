@@ -149,10 +149,11 @@ function fittedPoints(curves, warmup) {
 }
 
 /** Returns an axis with round ticks for some points, each a mean and half its interval. The rules are those of ValueAxis.java. */
-function rulerFor(points) {
+function rulerFor(points, label) {
   const means = points.map(([mean]) => mean), low = Math.min(...points.map(([mean, half]) => mean - half));
   const reach = Math.max(0, ...points.map(([mean, half]) => mean + half)), negative = Math.min(...means) < 0;
-  const end = negative ? reach : Math.min(reach, 2.5 * Math.max(0, ...means));
+  const most = Math.max(0, ...means), limit = /\(%/.test(label) && most <= 100 ? 100 : Infinity;
+  const end = negative ? reach : Math.min(reach, 2.5 * most, limit);
   const start = negative ? low : low > 0.7 * end && low < end ? low - (end - low) / 4 : 0, rough = (end - start || 1) / 5;
   const step = [1, 2, 2.5, 5, 10].map(part => part * 10 ** Math.floor(Math.log10(rough))).find(each => each >= rough);
   return [step * Math.floor(start / step), step * Math.max(Math.ceil(end / step), Math.floor(start / step) + 1), step].map(value => Number(value.toPrecision(12)));

@@ -24,7 +24,8 @@ function showModes(chosen) {
   byId('mode-table').replaceChildren(make('table', {}, make('thead', {}, make('tr', {}, ...heads)), ...bodies));
   byId('mode-note').textContent = 'With ' + chosen.n + ' peers and k = ' + chosen.k + '. Means over the seeds ± half the 95 % confidence interval. '
     + ratio + ' is paired, seed by seed, in the same network; 1 means that the two agree. modes.csv has every result and measure.'
-    + (rows.some(row => row.figure === 'path-cost') ? ' The cost includes a penalty for each pair without a path.' : '');
+    + (rows.some(row => row.figure === 'path-cost') ? ' The cost includes a penalty for each pair without a path.' : '')
+    + data.notes.live.map(note => ` Warning: ${note}.`).join('');
   offerNumbers('modes', { ...chosen, at: rows[0].at }, [['result', 'policy', ...[...names, ratio].flatMap(withIntervalHeading)],
     ...rows.map(row => [row.title, row.policy, ...row.values.flat(), ...row.ratio])]);
 }

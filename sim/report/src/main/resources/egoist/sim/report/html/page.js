@@ -59,7 +59,7 @@ function showAll() {
   }
   byId('figures').hidden = !plots.slice(FIRST_PLOTS).some(slot => slot.figure);
   // A chart that was drawn before its neighbour appeared has lost half its width.
-  Slot.all.filter(slot => slot.chart?.getWidth() !== slot.plot.clientWidth).forEach(slot => slot.draw());
+  Slot.all.filter(slot => !slot.isStale && slot.chart?.getWidth() !== slot.plot.clientWidth).forEach(slot => slot.draw());
   topology.show(chosen);
   markWideTables();
 }

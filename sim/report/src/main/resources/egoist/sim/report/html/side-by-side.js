@@ -2,6 +2,9 @@
 /* global byId, clamp, csvButton, data, describe, even, inBrackets, make, scrollBox, shownValue, toolRow, withIntervalHeading */
 /* exported showSideBySide */
 
+/** Returns the parts of a key such as groups.few.share, which may wrap only after its dots. */
+const breakable = key => key.split(/(?<=\.)/).flatMap(part => [part, make('wbr', {})]);
+
 function sideBySideFigure({ id, title, caption, columns, ratios, rows }) {
   const names = Object.keys(rows[0].at), varied = names.filter(name => rows.some(row => row.at[name] !== rows[0].at[name]));
   const shared = names.filter(name => !varied.includes(name)).map(name => [name, rows[0].at[name]]);
@@ -12,7 +15,7 @@ function sideBySideFigure({ id, title, caption, columns, ratios, rows }) {
     return make('td', { class: isRatio ? 'ratio' : '' }, even(mean, decimals) + (half ? ' ±\u00a0' + even(half, decimals, mean) : '') + inBrackets(remark));
   };
   const table = make('table', {},
-    make('thead', {}, make('tr', {}, ...varied.map(name => make('th', { scope: 'col', class: 'text' }, name)),
+    make('thead', {}, make('tr', {}, ...varied.map(name => make('th', { scope: 'col', class: 'text' }, ...breakable(name))),
       ...headings.map(heading => make('th', { scope: 'col' }, heading)))),
     make('tbody', {}, ...rows.map(row => make('tr', {},
       ...varied.map(name => make('th', { scope: 'row', class: 'text' }, shownValue(name, row.at[name]))), ...row.cells.map(cell)))));

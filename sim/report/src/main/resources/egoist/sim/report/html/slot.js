@@ -1,12 +1,22 @@
 /* A chart on the page, with its table and its downloads. */
 /* global address, barsOption, checkbox, csvButton, data, describe, echarts, extra, fittedPoints, folded, heatExtra, heatOption, imageButtons,
-   inBrackets, layerOf, linesOption, make, markWideTables, rulerFor, scrollBox, select, settingOf, tableElement, text, toolRow, tradeOffOption,
+   inBrackets, layerOf, linesOption, make, markWideTables, root, rulerFor, scrollBox, select, settingOf, tableElement, text, toolRow, tradeOffOption,
    withHalf, withIntervalHeading */
 /* exported Slot */
+
+/** A page with more charts draws each only when the reader comes near it. */
+const MAX_CHARTS_AT_ONCE = 30;
 
 /** A place on the page for all figures of one kind, of which the choices pick one. */
 class Slot {
   static all = [];
+
+  /** Draws the charts that come within half a screen of the window. */
+  static watcher = new IntersectionObserver(entries => entries.forEach(({ target, isIntersecting }) => {
+    const slot = Slot.all.find(each => each.plot === target);
+    slot.isNear = isIntersecting;
+    if (isIntersecting && slot.isStale) slot.draw();
+  }), { rootMargin: '50% 0px' });
 
   constructor(id) {
     this.id = id;
@@ -26,6 +36,7 @@ class Slot {
       toolRow(csvButton(description, () => numbersOf(this.visible())), ...imageButtons(description, this.plot, () => this.option())),
       this.details, this.legend);
     Slot.all.push(this);
+    Slot.watcher.observe(this.plot);
   }
 
   /** @param more choices of the figure's own, to stand above it */
@@ -100,7 +111,7 @@ class Slot {
     const { figure } = this, shown = this.visible().series;
     if (!figure.ruler || figure.distribution || shown.length === figure.series.length) return figure;
     const points = figure.kind === 'points' ? shown.map(({ at, half }) => [at[1], half[1]]) : fittedPoints(shown, figure.axisWarmup ?? null);
-    return points.length ? { ...figure, ruler: rulerFor(points), shown } : figure;
+    return points.length ? { ...withoutPlaces(figure, shown), ruler: rulerFor(points, figure.yLabel), shown } : figure;
   }
 
   option() {
@@ -113,7 +124,8 @@ class Slot {
   /** Draws the figure to the room that it has; it has none in a folded section. */
   draw() {
     const { figure } = this;
-    if (!figure || !this.plot.clientWidth) return;
+    this.isStale = Slot.all.length > MAX_CHARTS_AT_ONCE && !this.isNear && !root.dataset.printing;
+    if (this.isStale || !figure || !this.plot.clientWidth) return;
     this.plot.style.setProperty('--more', (figure.kind === 'heat' ? heatExtra : extra)(figure, this.plot.clientWidth) + 'px');
     if (!this.chart) {
       this.chart = echarts.init(this.plot, null, { renderer: 'svg' });
@@ -141,6 +153,13 @@ function axisRemarks({ series, distribution }, [from, to]) {
 /** Returns whether each series is a single point above its own name. */
 const isByName = ({ series, categories }) => series.every(({ name, x }) => x.length === 1 && categories[x[0]] === name);
 
+/** Returns a figure in which the hidden series have no place and no name on the axis. They stay in the legend. */
+function withoutPlaces(figure, shown) {
+  if (figure.kind !== 'lines' || !isByName(figure)) return figure;
+  const categories = figure.categories.filter(name => shown.some(series => series.name === name));
+  return { ...figure, categories, series: figure.series.map(series => ({ ...series, x: [categories.indexOf(series.name)] })) };
+}
+
 /** The numbers of a figure as rows of cells for people, header first. */
 function tableOf(figure) {
   if (figure.kind === 'heat') {
@@ -151,7 +170,8 @@ function tableOf(figure) {
     return [[figure.yLabel, ...figure.categories]].concat(figure.series.map(series => [series.name, ...series.y.map(y => text(y))]));
   }
   if (figure.kind === 'points') {
-    return [['name', figure.xLabel, figure.yLabel]].concat(figure.series.map(({ name, at, half }) => [name, ...at.map((mean, i) => withHalf(mean, half[i]))]));
+    return [['name', figure.xLabel, figure.yLabel]].concat(figure.series.map(({ name, at, half, remark }) =>
+      [name + inBrackets(remark), ...at.map((mean, i) => withHalf(mean, half[i]))]));
   }
   if (isByName(figure)) {
     return [[figure.xLabel, figure.yLabel], ...figure.series.map(({ name, y, half, remarks }) => [name, withHalf(y[0], half[0]) + inBrackets(remarks?.[0])])];
@@ -177,8 +197,8 @@ function numbersOf(figure) {
     return [['part', 'bar', figure.yLabel], ...rows(({ y }, i) => [figure.categories[i], y[i]])];
   }
   if (figure.kind === 'points') {
-    return [['name', ...[figure.xLabel, figure.yLabel].flatMap(withIntervalHeading)],
-      ...figure.series.map(({ name, at, half }) => [name, at[0], half[0], at[1], half[1]])];
+    return [['name', ...[figure.xLabel, figure.yLabel].flatMap(withIntervalHeading), 'remark'],
+      ...figure.series.map(({ name, at, half, remark }) => [name, at[0], half[0], at[1], half[1], remark])];
   }
   if (isByName(figure)) {
     return [[figure.xLabel, ...withIntervalHeading(figure.yLabel), ...remark('remark')], ...rows(({ y, half }, i) => [y[i], half[i]])];

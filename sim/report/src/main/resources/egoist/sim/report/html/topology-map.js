@@ -148,7 +148,8 @@ class TopologyMap {
     const { run, world } = this.topology, ends = new Set(run.steps.flat());
     const others = ends.size && run.n <= MAX_NAMED_PEERS ? world.names.keys() : [];
     return {
-      id: 'names', type: 'scatter', z: 8, silent: true, itemStyle: { color: 'transparent', opacity: 1 }, labelLayout: { hideOverlap: true },
+      id: 'names', type: 'scatter', z: 8, silent: true, itemStyle: { color: 'transparent', opacity: 1 },
+      labelLayout: ({ labelRect: { x, width } }) => ({ hideOverlap: true, dx: clamp(x, 0, this.element.clientWidth - width) - x }),
       label: { show: true, position: 'top', formatter: '{b}', color: color('--ink'), textBorderColor: color('--paper'), textBorderWidth: 3 },
       // ECharts keeps the label of the larger symbol.
       data: [...new Set([...ends, ...others])].map(peer => ({

@@ -116,8 +116,9 @@ class Topology {
     return this.isCrowded() && address.get('links') !== 'all' ? SAMPLED_LINKS / this.links.inState(...this.states()).length : 1;
   }
 
+  /** Returns the links that are drawn as thin lines, which the listed ones are not. */
   drawn(state) {
-    return this.states().includes(state) ? sampleOf(this.links.inState(state), this.share()) : [];
+    return this.states().includes(state) ? sampleOf(this.links.inState(state).filter(link => !link.step), this.share()) : [];
   }
 
   /** Returns the links that best-changes has added or dropped, with their steps. They are never sampled. */
@@ -131,7 +132,9 @@ class Topology {
   description(table = '') {
     const { policy, sampled } = this.run, time = this.last > this.first ? ` at ${sampled ? 'sample' : 'epoch'} ${this.epoch}` : '';
     const hidden = ['kept', 'new', 'dropped'].filter(state => !table && !this.states().includes(state)).map(state => state + ' links');
-    return describe((table || 'Links') + ' of ' + policy + time, settingOf(this.run), { hidden, ofFirstSeed: true });
+    const description = describe((table || 'Links') + ' of ' + policy + time, settingOf(this.run), { hidden, ofFirstSeed: true });
+    const when = time ? { [sampled ? 'sample' : 'epoch']: this.epoch, time: this.run.times[this.epoch] } : { time: 'end' };
+    return { ...description, columns: { policy, ...when, ...description.columns } };
   }
 
   update() {

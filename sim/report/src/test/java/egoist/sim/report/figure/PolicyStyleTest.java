@@ -1,5 +1,6 @@
 package egoist.sim.report.figure;
 
+import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -93,5 +94,29 @@ class PolicyStyleTest {
             double luminance = Palette.luminance(style.color()) + 0.05;
             assertTrue(1.05 / luminance >= 3 && luminance / (Palette.luminance("#14181d") + 0.05) >= 3, policy);
         });
+    }
+
+    @Test
+    void theCommonPoliciesKeepTheirColoursInAnyStudy() {
+        List<String> common = List.of("best-response", "k-random", "k-closest", "k-regular", "bounded-best-response",
+                "close-random", "bitcoin", "scramble", "gossipsub", "perigee-subset", "full-mesh");
+        List<String> policies = new ArrayList<>(ScenarioRegistries.standard().policies().names());
+        for (int seed = 0; seed < 20; seed++) {
+            Collections.shuffle(policies, new Random(seed));
+            PolicyStyle.all(policies.subList(0, policies.size() - 2 * seed), List.of()).forEach((policy, style) -> {
+                if (common.contains(policy)) {
+                    assertEquals(PolicyStyle.of(policy, List.of(policy)), style, policy);
+                }
+            });
+        }
+    }
+
+    @Test
+    void furtherCurvesDifferFromEachOtherBesideManyPolicies() {
+        Map<String, PolicyStyle> given = PolicyStyle.all(List.copyOf(ScenarioRegistries.standard().policies().names()), List.of());
+        List<String> names = List.of("flood", "gossip", "tree", "push", "pull");
+        Map<String, PolicyStyle> styles = PolicyStyle.extended(given, names);
+        Palette earlier = new Palette(List.of());
+        names.forEach(name -> assertEquals(styles.get(name).color(), earlier.take(styles.get(name).color()), name));
     }
 }
