@@ -1,6 +1,5 @@
 package egoist.program;
 
-import java.util.function.Predicate;
 import egoist.config.InvalidProgramException;
 import egoist.config.UserProgram;
 import egoist.protocol.overlay.Wiring;
@@ -31,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -291,7 +291,7 @@ class RankingPropertiesTest {
                         "\\| " + Pattern.quote(name + " | " + String.join(" | ", cells)) + ".* \\| " + verdict);
                 assertTrue(
                         Pattern.compile(Pattern.quote(" " + name + " " + String.join(" ", cells))
-                                                + "( over| [-+<0-9.]+)* " + verdict)
+                                                + "( over| to| [-+<0-9.()]+)* " + verdict)
                                         .matcher(terminal)
                                         .find()
                                 && row.matcher(markdown).find(),
@@ -307,7 +307,7 @@ class RankingPropertiesTest {
                 assertTrue(
                         csv.out()
                                 .lines()
-                                .anyMatch(line -> line.endsWith("," + name)
+                                .anyMatch(line -> line.contains("," + name + ",")
                                         && line.contains("," + exact + ",")
                                         && line.contains("," + verdict + ",")),
                         where);

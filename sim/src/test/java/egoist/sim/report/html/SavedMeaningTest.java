@@ -42,7 +42,8 @@ class SavedMeaningTest {
                 """);
         ObjectNode manifest = (ObjectNode) new ResultFolder(split).manifest();
         manifest.withArray(StoredNotes.FIELD)
-                .add(JsonMapper.shared().<ObjectNode>valueToTree(StoredNotes.entry(NoteKind.DISTORTED.note("the machine was busy"))));
+                .add(JsonMapper.shared()
+                        .<ObjectNode>valueToTree(StoredNotes.entry(NoteKind.DISTORTED.note("the machine was busy"))));
         Files.writeString(split.resolve("manifest.json"), manifest.toString());
         HtmlReport.write(split);
     }
@@ -91,7 +92,9 @@ class SavedMeaningTest {
                 .anyMatch(row -> row.getField("name").equals("near")
                         && row.getField("remark").startsWith("pairs without a path: ")));
         NamedCsvRecord link = saved("#map-tools");
-        assertEquals(List.of("near", "1", "60 s"), List.of(link.getField("policy"), link.getField("epoch"), link.getField("time")));
+        assertEquals(
+                List.of("near", "1", "60 s"),
+                List.of(link.getField("policy"), link.getField("epoch"), link.getField("time")));
     }
 
     @Test
@@ -101,8 +104,11 @@ class SavedMeaningTest {
                  faults: {fault: partition, peers: 50%, from: 150s}}
                 """, "", 1280);
 
-        assertTrue(page.text("#setting-0").contains("Recovery counts from the start of the partition at "), page.text("#setting-0"));
-        assertEquals(false, page.value("data.figures.some(({ yLabel, ruler }) => yLabel.includes('(%') && ruler[1] > 100)"));
+        assertTrue(
+                page.text("#setting-0").contains("Recovery counts from the start of the partition at "),
+                page.text("#setting-0"));
+        assertEquals(
+                false, page.value("data.figures.some(({ yLabel, ruler }) => yLabel.includes('(%') && ruler[1] > 100)"));
     }
 
     @Test
@@ -110,8 +116,13 @@ class SavedMeaningTest {
         String applications = IntStream.range(0, 12)
                 .mapToObj(each -> "{application: propagation, message-kbytes: " + (each + 1) + ", as: m" + each + "}")
                 .collect(Collectors.joining(", "));
-        open("large", "{peers: 10, k: 3, seeds: 2, game: {epochs: 1}, policies: [k-random, k-closest], applications: ["
-                + applications + "], compare: {by: propagation-p90-ms, among: application, where: application = m1|m2}}", "", 1280);
+        open(
+                "large",
+                "{peers: 10, k: 3, seeds: 2, game: {epochs: 1}, policies: [k-random, k-closest], applications: ["
+                        + applications
+                        + "], compare: {by: propagation-p90-ms, among: application, where: application = m1|m2}}",
+                "",
+                1280);
         String undrawn = "Slot.all.filter(slot => slot.figure && slot.plot.clientWidth && !slot.chart).length";
 
         assertTrue(page.number(undrawn) > 25 && page.number("Slot.all.filter(slot => slot.chart).length") < 10);
@@ -124,8 +135,13 @@ class SavedMeaningTest {
 
     @Test
     void aHiddenPolicyLeavesNoPlaceInASavedImage() throws IOException {
-        open("hidden", "{peers: 10, k: 3, seeds: 2, game: {epochs: 1}, policies: [k-random, k-closest, k-regular]}", "", 1280);
-        String id = (String) page.value("Slot.all.find(slot => slot.figure?.kind === 'lines' && isByName(slot.figure)).id");
+        open(
+                "hidden",
+                "{peers: 10, k: 3, seeds: 2, game: {epochs: 1}, policies: [k-random, k-closest, k-regular]}",
+                "",
+                1280);
+        String id =
+                (String) page.value("Slot.all.find(slot => slot.figure?.kind === 'lines' && isByName(slot.figure)).id");
         page.value("Slot.all.find(slot => slot.id === '" + id + "').setShown('k-closest', false)");
 
         String image = Files.readString(page.save("#figure-" + id, "svg", folder));

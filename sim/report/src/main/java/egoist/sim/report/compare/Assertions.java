@@ -202,7 +202,8 @@ public final class Assertions implements AssertionCaveats {
         List<double[]> sides =
                 values.values().stream().map(each -> each.values(each.seeds())).toList();
         boolean constant = Judge.areEqual(margins)
-                && (sides.size() == 1 || (sides.size() == 2 && Judge.areDistantConstants(sides.get(0), sides.get(1))));
+                && (sides.size() == 1
+                        || (sides.size() == 2 && TestedGap.areDistantConstants(sides.get(0), sides.get(1))));
         return !constant
                 && Arrays.stream(margins).anyMatch(each -> each != 0)
                 && (untested || Judge.pValue(margins) >= Ranking.LEVEL);

@@ -3,7 +3,6 @@ package egoist.sim.report.compare;
 import egoist.sim.measure.MeasureLabels;
 import egoist.sim.policy.PolicyProfile;
 import egoist.sim.policy.UntouchedLinks;
-import egoist.sim.report.Interval;
 import egoist.sim.report.SeedValues;
 import egoist.sim.report.Treatment;
 import egoist.sim.result.Outcomes;
@@ -22,9 +21,7 @@ import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.inference.TTest;
-import org.apache.commons.math3.stat.ranking.NaturalRanking;
 
 /**
  * Decides whether one alternative B, such as a neighbour selection policy, has a significantly better result than
@@ -69,41 +66,6 @@ public record Judge(
         }
     }
 
-    /**
-     * @param tested the mean gap on the scale of the test
-     * @param freedom the degrees of freedom of the t-test
-     */
-    private record Test(
-            double meanA,
-            double meanB,
-            Interval difference,
-            Interval tested,
-            boolean ofRatios,
-            double freedom,
-            double pValue,
-            boolean sameNetwork) {
-
-        /** A level above the usual one calls changes significant whose 95 % interval includes 0, so it gets a narrower one. */
-        double narrowing(double level) {
-            if (level <= Ranking.LEVEL || !(freedom > 0)) {
-                return 1;
-            }
-            TDistribution t = new TDistribution(null, freedom);
-            return t.inverseCumulativeProbability(1 - level / 2) / t.inverseCumulativeProbability(0.975);
-        }
-
-        RelativeChange change(double level) {
-            return RelativeChange.of(meanA, difference.mean(), tested, ofRatios, narrowing(level));
-        }
-
-        /** The seeds' differences can scatter around 0 although their ratios do not. */
-        Interval agreeingDifference(double level) {
-            boolean contradicts = narrowing(level) * tested.halfWidth() < Math.abs(tested.mean())
-                    && difference.halfWidth() >= Math.abs(difference.mean());
-            return contradicts ? new Interval(difference.count(), difference.mean(), Double.NaN) : difference;
-        }
-    }
-
     /** @param pValue adjusted for the family of tests */
     record Significance(double pValue, boolean tolerated) {}
 
@@ -119,12 +81,12 @@ public record Judge(
         Map<Object, Integer> places = new HashMap<>();
         double[] unadjusted = new double[members.size()];
         int[] place = new int[members.size()];
-        List<Test> tests = new ArrayList<>();
+        List<TestedGap> tests = new ArrayList<>();
         for (int i = 0; i < place.length; i++) {
             Pair pair = members.get(i);
             tests.add(test(pair, pair::values, Gaps::of));
             double p =
-                    whyUntested(pair).isEmpty() ? Math.max(tests.get(i).pValue, pValueOfShortfall(pair)) : Double.NaN;
+                    whyUntested(pair).isEmpty() ? Math.max(tests.get(i).pValue(), pValueOfShortfall(pair)) : Double.NaN;
             Object data = List.of(Set.copyOf(List.of(pair.values(pair.a), pair.values(pair.b))), p);
             place[i] = Objects.requireNonNullElse(places.putIfAbsent(data, i), i);
             unadjusted[i] = place[i] == i ? p : Double.NaN;
@@ -214,11 +176,11 @@ public record Judge(
                 .anyMatch(this::isSignificantDrop);
     }
 
-    private boolean isSignificantDrop(Test test) {
-        double shortfall = -test.difference.mean();
+    private boolean isSignificantDrop(TestedGap test) {
+        double shortfall = -test.difference().mean();
         // The same shortfall in every seed counts even if the seeds are few, because it can only prevent a win.
-        boolean constant = test.difference.halfWidth() <= Welch.ROUNDING * shortfall;
-        return shortfall > 0 && (constant || test.pValue < level);
+        boolean constant = test.difference().halfWidth() <= Welch.ROUNDING * shortfall;
+        return shortfall > 0 && (constant || test.pValue() < level);
     }
 
     /**
@@ -275,11 +237,13 @@ public record Judge(
 
     private double pValueOfShortfall(Pair pair, Candidate less, Candidate more) {
         return keepsLead(less, more) && deliversLess(less, more)
-                ? test(pair, each -> each.equals(less) ? filled(less, more) : each.values(), Gaps::of).pValue
+                ? test(pair, each -> each.equals(less) ? filled(less, more) : each.values(), Gaps::of)
+                        .pValue()
                 : 0;
     }
 
-    private Test test(Pair pair, Function<Candidate, SeedValues> column, BiFunction<double[], double[], Gaps> scale) {
+    private TestedGap test(
+            Pair pair, Function<Candidate, SeedValues> column, BiFunction<double[], double[], Gaps> scale) {
         SeedValues ofA = column.apply(pair.a);
         SeedValues ofB = column.apply(pair.b);
         List<Integer> common = ofA.common(ofB);
@@ -287,69 +251,11 @@ public record Judge(
         double[] a = ofA.values(how.paired ? common : ofA.seeds());
         double[] b = ofB.values(how.paired ? common : ofB.seeds());
         if (DoubleStream.concat(Arrays.stream(a), Arrays.stream(b)).anyMatch(Double::isInfinite)) {
-            return testOfRanks(how, a, b);
+            return TestedGap.ofRanks(how, a, b);
         }
         boolean fixed = how.paired && hasFixedLinks(pair.a) && hasFixedLinks(pair.b);
-        boolean certain = areDistantConstants(a, b) || (fixed && isConstantCost(a) && isConstantCost(b));
-        return test(how, a, b, scale.apply(a, b), certain);
-    }
-
-    /** An infinite value has no distance from the others, but it has a rank among them. */
-    private static Test testOfRanks(Pairing how, double[] a, double[] b) {
-        double[] ranks = new NaturalRanking()
-                .rank(DoubleStream.concat(Arrays.stream(a), Arrays.stream(b)).toArray());
-        double[] ofA = Arrays.copyOf(ranks, a.length);
-        double[] ofB = Arrays.copyOfRange(ranks, a.length, ranks.length);
-        Test test = test(how, ofA, ofB, new Gaps(ofA, ofB, false), isAlwaysInfinite(a, b) || isAlwaysInfinite(b, a));
-        double meanA = Interval.of(a).mean();
-        double meanB = Interval.of(b).mean();
-        double gap = test.tested.mean();
-        double byRanks = gap == 0 ? 0 : gap * Double.POSITIVE_INFINITY;
-        Interval difference = new Interval(
-                test.difference.count(), Double.isNaN(meanB - meanA) ? byRanks : meanB - meanA, Double.NaN);
-        return new Test(meanA, meanB, difference, test.tested, false, test.freedom, test.pValue, test.sameNetwork);
-    }
-
-    private static boolean isAlwaysInfinite(double[] values, double[] others) {
-        return values.length > 1
-                && Arrays.stream(values).allMatch(value -> Double.isInfinite(value) && value == values[0])
-                && Arrays.stream(others).noneMatch(Double::isInfinite);
-    }
-
-    /**
-     * Returns whether each side has one value in all seeds, and the two are too far apart to be the faces of a coin, or
-     * neighbouring counts or shares, which repeat by chance.
-     */
-    static boolean areDistantConstants(double[] a, double[] b) {
-        if (!areEqual(a) || !areEqual(b)) {
-            return false;
-        }
-        double less = Math.min(a[0], b[0]);
-        double more = Math.max(a[0], b[0]);
-        return more - less > 1 + Welch.ROUNDING || (less > 0 && more / less > 2 + Welch.ROUNDING);
-    }
-
-    /** @param certain whether a gap cannot be due to chance */
-    private static Test test(Pairing how, double[] a, double[] b, Gaps gaps, boolean certain) {
-        double meanA = Interval.of(a).mean();
-        double meanB = Interval.of(b).mean();
-        if (how.paired) {
-            Interval difference = Interval.of(new Gaps(a, b, false).bySeed());
-            double[] tested = gaps.bySeed();
-            double p = certain && tested[0] != 0 ? 0 : pValue(tested);
-            return new Test(meanA, meanB, difference, Interval.of(tested), gaps.ofRatios(), a.length - 1, p, true);
-        }
-        BiFunction<double[], double[], Welch> unpaired = how.recorded ? Welch::ofOne : Welch::of;
-        Welch welch = unpaired.apply(gaps.a(), gaps.b());
-        return new Test(
-                meanA,
-                meanB,
-                unpaired.apply(a, b).difference(),
-                welch.difference(),
-                gaps.ofRatios(),
-                welch.freedom(),
-                !how.sameNetwork ? Double.NaN : certain && meanA != meanB ? 0 : welch.pValue(),
-                how.sameNetwork);
+        boolean certain = TestedGap.areDistantConstants(a, b) || (fixed && isConstantCost(a) && isConstantCost(b));
+        return TestedGap.of(how, a, b, scale.apply(a, b), certain);
     }
 
     /** Nothing is drawn for such links, so on one network their costs do not repeat by chance. */
@@ -375,28 +281,28 @@ public record Judge(
         return Optional.of(Difference.Verdict.CANNOT_DIFFER).filter(verdict -> pair.b.cannotDifferFrom(pair.a));
     }
 
-    private Difference row(Pair pair, Test test, Significance significance) {
-        double difference = test.difference.mean();
+    private Difference row(Pair pair, TestedGap test, Significance significance) {
+        double difference = test.difference().mean();
         double p = significance.pValue;
         Difference.Verdict byOutcome = Difference.Verdict.SAME;
         if (difference != 0 && Double.isNaN(p)) {
             byOutcome = Difference.Verdict.TOO_FEW;
-        } else if (difference * test.tested.mean() > 0 && p < level && !significance.tolerated) {
+        } else if (difference * test.tested().mean() > 0 && p < level && !significance.tolerated) {
             // One large seed can move the mean against the ratios, and then neither side wins.
             byOutcome = (difference > 0) == moreIsBetter(pair.b) ? Difference.Verdict.BETTER : Difference.Verdict.WORSE;
         }
         if (isNever(pair.b) && !isNever(pair.a) && byOutcome != Difference.Verdict.WORSE) {
             byOutcome = Difference.Verdict.NEVER;
         }
-        Difference.Verdict verdict = test.sameNetwork
+        Difference.Verdict verdict = test.sameNetwork()
                 ? whyUntested(pair).orElse(verdict(pair, byOutcome))
                 : Difference.Verdict.OTHER_NETWORK;
         return new Difference(
                 pair.b.treatment(),
-                test.meanA,
-                test.meanB,
+                test.meanA(),
+                test.meanB(),
                 test.agreeingDifference(level),
-                test.tested,
+                test.tested(),
                 test.change(level),
                 p,
                 verdict);

@@ -1,6 +1,5 @@
 package egoist.sim.report.compare;
 
-import java.util.HashMap;
 import egoist.sim.measure.MeasureLabels;
 import egoist.sim.report.NumberText;
 import egoist.sim.report.Summary;
@@ -9,6 +8,7 @@ import egoist.sim.result.NumberStyle;
 import egoist.sim.result.Outcomes;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,9 +92,9 @@ final class RankingColumns {
         return entry -> entry.candidate().infiniteText().orElseGet(() -> {
             NumberStyle style = styles.computeIfAbsent(unit(entry), this::style);
             return (entry.candidate().cutOff() && entry.mean().count() > 0
-                        ? "over " + style.text(entry.mean().mean())
-                        : style.text(entry.mean().mean(), entry.mean().halfWidth()))
-                + (units.size() > 1 ? " " + unit(entry) : "");
+                            ? "over " + style.text(entry.mean().mean())
+                            : style.text(entry.mean().mean(), entry.mean().halfWidth()))
+                    + (units.size() > 1 ? " " + unit(entry) : "");
         });
     }
 

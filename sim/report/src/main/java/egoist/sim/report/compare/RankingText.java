@@ -1,7 +1,5 @@
 package egoist.sim.report.compare;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import egoist.io.TextWidth;
 import egoist.sim.report.NumberText;
 import egoist.sim.report.Treatment;
@@ -15,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**

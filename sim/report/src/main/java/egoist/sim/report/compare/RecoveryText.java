@@ -1,11 +1,11 @@
 package egoist.sim.report.compare;
 
-import egoist.sim.report.results.RunPeriod;
 import egoist.io.DurationText;
 import egoist.sim.report.Treatment;
 import egoist.sim.report.figure.Period;
 import egoist.sim.report.results.MeasureColumn;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.RunPeriod;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,7 +108,8 @@ public final class RecoveryText {
                 .path(RunPeriod.DURATION)
                 .asDouble(shares.lastKey());
         events.keySet()
-                .removeIf(time -> Math.abs(time + seconds - end) >= TOLERANCE_SECONDS && !endsOutage(shares, time + seconds));
+                .removeIf(time ->
+                        Math.abs(time + seconds - end) >= TOLERANCE_SECONDS && !endsOutage(shares, time + seconds));
         return events.entrySet().stream()
                 .filter(event -> events.size() == 1)
                 .map(event -> event.getValue().stream().distinct().collect(Collectors.joining(" and ")) + " at "

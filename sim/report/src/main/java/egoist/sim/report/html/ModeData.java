@@ -1,10 +1,10 @@
 package egoist.sim.report.html;
 
-import egoist.sim.report.figure.Figures;
 import static egoist.sim.report.html.ReportData.number;
 
 import egoist.sim.report.Interval;
 import egoist.sim.report.compare.ModeSummary;
+import egoist.sim.report.figure.Figures;
 import egoist.sim.report.text.ModeTables;
 import egoist.sim.result.Outcomes;
 import egoist.sim.result.OwnOutcome;
@@ -81,7 +81,9 @@ final class ModeData {
                         ModeSummary.Row::treatment)
                 .values()
                 .stream()
-                .anyMatch(costs -> !costs.get(0).values().equals(costs.get(costs.size() - 1).values()));
+                .anyMatch(costs -> !costs.get(0)
+                        .values()
+                        .equals(costs.get(costs.size() - 1).values()));
     }
 
     private static List<@Nullable BigDecimal> pair(Interval value) {

@@ -1,12 +1,12 @@
 package egoist.sim.report.html;
 
-import egoist.sim.result.NoteKind;
 import egoist.sim.report.compare.ComparisonResult;
 import egoist.sim.report.compare.FolderComparisons;
 import egoist.sim.report.compare.RankingNotes;
 import egoist.sim.report.results.FolderModes;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.Note;
+import egoist.sim.result.NoteKind;
 import egoist.sim.result.StoredNotes;
 import egoist.sim.scenario.SpeedUp;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package egoist.sim.report.figure;
 
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -98,25 +98,39 @@ class PolicyStyleTest {
 
     @Test
     void theCommonPoliciesKeepTheirColoursInAnyStudy() {
-        List<String> common = List.of("best-response", "k-random", "k-closest", "k-regular", "bounded-best-response",
-                "close-random", "bitcoin", "scramble", "gossipsub", "perigee-subset", "full-mesh");
-        List<String> policies = new ArrayList<>(ScenarioRegistries.standard().policies().names());
+        List<String> common = List.of(
+                "best-response",
+                "k-random",
+                "k-closest",
+                "k-regular",
+                "bounded-best-response",
+                "close-random",
+                "bitcoin",
+                "scramble",
+                "gossipsub",
+                "perigee-subset",
+                "full-mesh");
+        List<String> policies =
+                new ArrayList<>(ScenarioRegistries.standard().policies().names());
         for (int seed = 0; seed < 20; seed++) {
             Collections.shuffle(policies, new Random(seed));
-            PolicyStyle.all(policies.subList(0, policies.size() - 2 * seed), List.of()).forEach((policy, style) -> {
-                if (common.contains(policy)) {
-                    assertEquals(PolicyStyle.of(policy, List.of(policy)), style, policy);
-                }
-            });
+            PolicyStyle.all(policies.subList(0, policies.size() - 2 * seed), List.of())
+                    .forEach((policy, style) -> {
+                        if (common.contains(policy)) {
+                            assertEquals(PolicyStyle.of(policy, List.of(policy)), style, policy);
+                        }
+                    });
         }
     }
 
     @Test
     void furtherCurvesDifferFromEachOtherBesideManyPolicies() {
-        Map<String, PolicyStyle> given = PolicyStyle.all(List.copyOf(ScenarioRegistries.standard().policies().names()), List.of());
+        Map<String, PolicyStyle> given = PolicyStyle.all(
+                List.copyOf(ScenarioRegistries.standard().policies().names()), List.of());
         List<String> names = List.of("flood", "gossip", "tree", "push", "pull");
         Map<String, PolicyStyle> styles = PolicyStyle.extended(given, names);
         Palette earlier = new Palette(List.of());
-        names.forEach(name -> assertEquals(styles.get(name).color(), earlier.take(styles.get(name).color()), name));
+        names.forEach(name -> assertEquals(
+                styles.get(name).color(), earlier.take(styles.get(name).color()), name));
     }
 }
