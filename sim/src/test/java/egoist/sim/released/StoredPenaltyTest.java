@@ -40,10 +40,11 @@ class StoredPenaltyTest {
         return json(Files.readString(SAMPLE.resolve("plain.json")));
     }
 
-    /** Returns the rows of a ranking without its tests, which 0.17 made on differences instead of ratios. */
+    /** Returns the rows of a ranking without its tests, which 0.17 made on differences instead of ratios, and without the later name of the result. */
     private static JsonNode ranking(JsonNode printed) {
         JsonNode rows = printed.at("/answer/values").deepCopy();
-        rows.forEach(row -> ((ObjectNode) row).remove(List.of("p", "relative_ci95", "verdict")));
+        rows.forEach(row -> ((ObjectNode) row)
+                .remove(List.of("p", "relative_ci95", "relative_low", "relative_high", "verdict", "result")));
         return rows;
     }
 

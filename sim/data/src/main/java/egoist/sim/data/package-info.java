@@ -19,6 +19,8 @@
  *       the links of a graph. {@code MatrixCleaner} removes placeholders for missing values, and fills in a missing
  *       triangle. {@code NodeLabels} adds the hosts' names from a separate file, and {@code NodeRule} says what is no
  *       host.
+ *   <li>Graphs: {@code LinkDirection} finds the columns that state a direction, and {@code UnreadGraphs} refuses the
+ *       formats that are not read.
  *   <li>Reports to the user: {@code FileSummary} says how a file was interpreted, with the classes of
  *       {@code egoist.sim.input}. {@code OddRows} finds suspicious hosts, and {@code NeededSettings} makes one refusal
  *       name all missing settings.

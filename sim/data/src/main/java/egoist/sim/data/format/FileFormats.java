@@ -10,6 +10,7 @@ import egoist.sim.data.NodeRule;
 import egoist.sim.data.ReadOptions;
 import egoist.sim.data.Selection;
 import egoist.sim.data.Symmetry;
+import egoist.sim.data.UnreadGraphs;
 import egoist.sim.input.DataException;
 import java.util.List;
 import java.util.Set;

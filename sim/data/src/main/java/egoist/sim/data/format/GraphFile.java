@@ -5,6 +5,7 @@ import egoist.sim.data.Amount;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.EndRole;
 import egoist.sim.data.HeapLimit;
+import egoist.sim.data.LinkDirection;
 import egoist.sim.data.NodeRule;
 import egoist.sim.data.Selection;
 import egoist.sim.data.Table;
@@ -286,7 +287,7 @@ final class GraphFile {
         return links.columns().stream()
                 .filter(column -> !ends.all().contains(column)
                         && !column.title.equals(EXPORTED)
-                        && !LinkDirection.isStatedBy(column))
+                        && !LinkDirection.isStatedBy(column.title, column.cells))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import egoist.sim.data.FileFormat;
 import egoist.sim.data.Measurements;
 import egoist.sim.data.ReadOptions;
 import egoist.sim.data.Selection;
+import egoist.sim.data.UnreadGraphs;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;

@@ -1,12 +1,12 @@
 package egoist.sim.data.format;
 
 import egoist.sim.data.DataFile;
+import egoist.sim.data.LinkDirection;
 import egoist.sim.data.Table;
 import egoist.sim.data.TableBuilder;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -90,15 +90,6 @@ final class GraphTables {
             (isDirected ? directed : undirected).set(count);
         }
         count++;
-    }
-
-    /** Returns the value of a flag, or null if the text is none. */
-    static @Nullable Boolean truth(String text) {
-        return switch (text.toLowerCase(Locale.ROOT)) {
-            case "true", "1" -> true;
-            case "false", "0" -> false;
-            default -> null;
-        };
     }
 
     /** Returns whether a row of the table of links is directed, or null if the file does not say. */

@@ -64,7 +64,7 @@ final class JsonFormat implements FileFormat {
         if (graph.isPresent()) {
             return GraphFormat.json(graph.get()).read(file, options);
         }
-        UnreadGraphs.rejectRecordsWithNeighbours(input);
+        JsonRecords.rejectRecordsWithNeighbours(input);
         Object outline = input.outline();
         for (String key = wrapper(outline); key != null && input.path().size() < MAX_WRAPPERS; key = wrapper(outline)) {
             input = input.at(key);

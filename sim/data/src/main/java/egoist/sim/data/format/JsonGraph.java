@@ -1,6 +1,7 @@
 package egoist.sim.data.format;
 
 import egoist.sim.data.DataFile;
+import egoist.sim.data.LinkDirection;
 import egoist.sim.input.DataException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -187,7 +188,7 @@ record JsonGraph(JsonInput graph, @Nullable String nodes, String links) {
                 String value = stated.getOrDefault(key, "")
                         .replaceFirst("^(directed|mixed)$", "true")
                         .replaceFirst("^undirected$", "false");
-                Boolean directed = GraphTables.truth(value);
+                Boolean directed = LinkDirection.truth(value);
                 if (directed != null) {
                     return directed;
                 }

@@ -4,19 +4,25 @@ import egoist.sim.data.DataFile;
 import egoist.sim.data.TableBuilder;
 import egoist.sim.input.DataException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a JSON file that lists items, such as links or the weights of peers, to a table with one row for each item.
  * The list may be nested inside other JSON objects, as is common in the responses of web APIs. In that case, this class
- * searches for it.
+ * searches for it. It refuses records that hide links in an object.
  */
 final class JsonRecords {
     private static final int MAX_DEPTH = 3;
+
+    /** The fields that name a record in a list. */
+    private static final List<String> NAMES = List.of("name", "id", "node", "host");
 
     /** An array of records or rows, and whether its keys are the headings that the caller expects. */
     private record Found(JsonInput array, boolean expected) {}
@@ -150,5 +156,56 @@ final class JsonRecords {
                     candidates.stream().map(found -> found.array.keys()).toList());
         }
         return candidates.get(0).array;
+    }
+
+    /**
+     * Refuses JSON with a record for each node, in which an object has the names of other records as its keys. Only the
+     * meaning of that object's name, such as {@code upstream}, tells the direction of those links.
+     */
+    static void rejectRecordsWithNeighbours(JsonInput top) {
+        JsonInput.members(top.outline()).forEach((key, value) -> {
+            if (key.matches("(?i)nodes|hosts|peers|vertices|data") && !(value instanceof String)) {
+                rejectRecords(top.at(key));
+            }
+        });
+        rejectRecords(top);
+    }
+
+    private static void rejectRecords(JsonInput records) {
+        Object outline = records.outline();
+        Set<String> fields = JsonInput.elements(outline).stream()
+                .flatMap(record -> JsonInput.members(record).entrySet().stream())
+                .filter(field -> field.getValue() instanceof Map<?, ?>)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        // In a file of senders and receivers, those keys are nodes.
+        fields.removeIf(field -> JsonInput.members(outline).containsKey(field));
+        if (fields.isEmpty()) {
+            return;
+        }
+        Set<String> names = new HashSet<>();
+        records.forEach((key, record) -> names.add(outline instanceof Map<?, ?> ? key : nameOf(record)));
+        names.remove("");
+        fields.removeAll(names);
+        for (Object record : JsonInput.elements(outline)) {
+            JsonInput.members(record).forEach((field, value) -> {
+                Set<String> keys = JsonInput.members(value).keySet();
+                if (fields.contains(field) && keys.stream().anyMatch(names::contains)) {
+                    throw DataException.in(
+                            records.file().path(),
+                            "has a record for each node, with an object of its neighbours under '" + field
+                                    + "', which is not read; write node-link JSON, or one link in each row below a"
+                                    + " header such as 'from,to,delay_ms'");
+                }
+            });
+        }
+    }
+
+    private static String nameOf(Object record) {
+        return NAMES.stream()
+                .map(field -> JsonInput.members(record).getOrDefault(field, "").toString())
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 }

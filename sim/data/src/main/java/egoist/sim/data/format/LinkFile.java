@@ -114,7 +114,7 @@ public record LinkFile(
             if (!selection.namesColumns()) {
                 NeighbourBlocks.reject(file);
                 if (Records.isJson(file)) {
-                    UnreadGraphs.rejectRecordsWithNeighbours(new JsonInput(file));
+                    JsonRecords.rejectRecordsWithNeighbours(new JsonInput(file));
                 }
             }
             boolean adjacency = selection.format() == null

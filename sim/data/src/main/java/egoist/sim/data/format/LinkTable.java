@@ -4,6 +4,7 @@ import egoist.sim.data.AxisColumns;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.EndRole;
 import egoist.sim.data.HeapLimit;
+import egoist.sim.data.LinkDirection;
 import egoist.sim.data.NamePair;
 import egoist.sim.data.NodeRule;
 import egoist.sim.data.Selection;
@@ -94,8 +95,9 @@ final class LinkTable {
         int receiver = ends.to().get(0).index;
         Map<List<String>, List<Ends>> links = new LinkedHashMap<>();
         boolean allUndirected = UNDIRECTED.matcher(table.file().beginning()).lookingAt();
-        Optional<Column> direction =
-                table.columns().stream().filter(LinkDirection::isStatedBy).findFirst();
+        Optional<Column> direction = table.columns().stream()
+                .filter(column -> LinkDirection.isStatedBy(column.title, column.cells))
+                .findFirst();
         int type = direction.map(column -> column.index).orElse(-1);
         List<Integer> subject = Stream.concat(
                         ends.all().stream().map(column -> column.index),

@@ -27,8 +27,7 @@
  *   <li>Other tables: {@code Records} reads tables with one item in each row. The items are weights of peers
  *       ({@code StakeFile}), overlay links ({@code LinkTable}), or the periods during which hosts were online.
  *   <li>Checks against misreading: {@code UnusedColumns} looks for host names in the columns that would be ignored.
- *       {@code NeighbourBlocks} rejects two formats that resemble edge lists, and {@code UnreadGraphs} other
- *       forms of graphs. {@code LinkDirection} finds the columns that state a direction. {@code UnclearLinks} shows each possible
+ *       {@code NeighbourBlocks} rejects two formats that resemble edge lists. {@code UnclearLinks} shows each possible
  *       interpretation of an ambiguous file of links.
  * </ul>
  *

@@ -201,7 +201,7 @@ public final class Assertions implements AssertionCaveats {
         boolean untested = margins.length == 1 && values.size() > 1;
         List<double[]> sides =
                 values.values().stream().map(each -> each.values(each.seeds())).toList();
-        boolean constant = Judge.areEqual(margins)
+        boolean constant = TestedGap.areEqual(margins)
                 && (sides.size() == 1
                         || (sides.size() == 2 && TestedGap.areDistantConstants(sides.get(0), sides.get(1))));
         return !constant

@@ -121,7 +121,7 @@ public final class FolderComparisons {
                 observations.column(comparison.by(), comparison.moreIsBetter()),
                 level,
                 tolerance,
-                (treatment, seeds) -> Judge.Pairing.BY_SEED);
+                (treatment, seeds) -> Pairing.BY_SEED);
     }
 
     /**

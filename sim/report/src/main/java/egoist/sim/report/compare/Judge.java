@@ -21,7 +21,6 @@ import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.commons.math3.stat.inference.TTest;
 
 /**
  * Decides whether one alternative B, such as a neighbour selection policy, has a significantly better result than
@@ -47,12 +46,6 @@ public record Judge(
     /** The outcomes that are themselves a share delivered or missed, and so have no such column beside them. */
     private static final String SHARES =
             "(messages-delivered-share|propagation-reached|(unreachable(-to)?|\\w+-missed)-share)(:.*)?";
-
-    /** @param recorded whether one side is the single observation of a real overlay */
-    record Pairing(boolean paired, boolean sameNetwork, boolean recorded) {
-        /** Within one run, a seed gives every treatment the same network. */
-        static final Pairing BY_SEED = new Pairing(true, true, false);
-    }
 
     record Pair(Candidate a, Candidate b) {
         /** Returns a key that is equal for the pairs (a, b) and (b, a). */
@@ -268,7 +261,7 @@ public record Judge(
 
     private boolean isConstantCost(double[] values) {
         return (ResultColumn.COST.isCalled(outcome.name()) || ResultColumn.PATH_COST.isCalled(outcome.name()))
-                && areEqual(values);
+                && TestedGap.areEqual(values);
     }
 
     private static Optional<Difference.Verdict> whyUntested(Pair pair) {
@@ -328,22 +321,9 @@ public record Judge(
         return winnerFallsShort ? Difference.Verdict.SAME : verdict;
     }
 
-    /** Returns the two-sided p-value of a paired t-test, or {@link Welch#chanceOfConstants} if all differences are equal. */
+    /** Returns the two-sided p-value of a paired t-test; see {@link TestedGap#pairedP}. */
     public static double pValue(double[] differences) {
-        if (differences.length < 2) {
-            return Double.NaN;
-        }
-        if (!areEqual(differences)) {
-            return new TTest().tTest(0, differences);
-        }
-        return differences[0] == 0 ? 1 : Welch.chanceOfConstants(differences.length, differences.length);
-    }
-
-    /** Returns whether there are several differences, and they are equal apart from rounding. */
-    static boolean areEqual(double[] differences) {
-        return differences.length > 1
-                && Arrays.stream(differences)
-                        .allMatch(each -> Math.abs(each - differences[0]) <= Welch.ROUNDING * Math.abs(each));
+        return TestedGap.pairedP(differences);
     }
 
     /** Adjusts p-values by Holm's step-down method. NaN values stay NaN and do not count as tests. */

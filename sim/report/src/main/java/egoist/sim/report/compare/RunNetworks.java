@@ -67,10 +67,10 @@ final class RunNetworks {
     }
 
     /** Returns how the given seeds of a treatment can be compared with those of another run. */
-    Judge.Pairing pairing(RunNetworks other, Treatment treatment, List<Integer> seeds) {
+    Pairing pairing(RunNetworks other, Treatment treatment, List<Integer> seeds) {
         // A recording has no seed, so it is compared with all seeds of the other run.
         boolean recording = recorded || other.recorded;
-        return new Judge.Pairing(
+        return new Pairing(
                 !recording
                         && sameSeed(other)
                         && sameNetwork(other)

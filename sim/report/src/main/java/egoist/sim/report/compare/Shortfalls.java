@@ -13,7 +13,7 @@ final class Shortfalls {
     private final Judge judge;
 
     Shortfalls(ResultColumn outcome) {
-        this.judge = new Judge(outcome, Ranking.LEVEL, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+        this.judge = new Judge(outcome, Ranking.LEVEL, 0, (treatment, seeds) -> Pairing.BY_SEED);
     }
 
     /**

@@ -5,10 +5,11 @@ import java.util.Arrays;
 import java.util.function.BiFunction;
 import java.util.stream.DoubleStream;
 import org.apache.commons.math3.distribution.TDistribution;
+import org.apache.commons.math3.stat.inference.TTest;
 import org.apache.commons.math3.stat.ranking.NaturalRanking;
 
 /**
- * One t-test of the gap between the values of two alternatives A and B, before the {@link Judge} corrects it for the
+ * One t-test of the gap between the values of two alternatives A and B, before the {@code Judge} corrects it for the
  * number of tests and gives a verdict.
  *
  * @param tested the mean gap on the scale of the test
@@ -45,7 +46,7 @@ record TestedGap(
     }
 
     /** An infinite value has no distance from the others, but it has a rank among them. */
-    static TestedGap ofRanks(Judge.Pairing how, double[] a, double[] b) {
+    static TestedGap ofRanks(Pairing how, double[] a, double[] b) {
         double[] ranks = new NaturalRanking()
                 .rank(DoubleStream.concat(Arrays.stream(a), Arrays.stream(b)).toArray());
         double[] ofA = Arrays.copyOf(ranks, a.length);
@@ -71,7 +72,7 @@ record TestedGap(
      * neighbouring counts or shares, which repeat by chance.
      */
     static boolean areDistantConstants(double[] a, double[] b) {
-        if (!Judge.areEqual(a) || !Judge.areEqual(b)) {
+        if (!areEqual(a) || !areEqual(b)) {
             return false;
         }
         double less = Math.min(a[0], b[0]);
@@ -80,13 +81,13 @@ record TestedGap(
     }
 
     /** @param certain whether a gap cannot be due to chance */
-    static TestedGap of(Judge.Pairing how, double[] a, double[] b, Gaps gaps, boolean certain) {
+    static TestedGap of(Pairing how, double[] a, double[] b, Gaps gaps, boolean certain) {
         double meanA = Interval.of(a).mean();
         double meanB = Interval.of(b).mean();
         if (how.paired()) {
             Interval difference = Interval.of(new Gaps(a, b, false).bySeed());
             double[] tested = gaps.bySeed();
-            double p = certain && tested[0] != 0 ? 0 : Judge.pValue(tested);
+            double p = certain && tested[0] != 0 ? 0 : pairedP(tested);
             return new TestedGap(meanA, meanB, difference, Interval.of(tested), gaps.ofRatios(), a.length - 1, p, true);
         }
         BiFunction<double[], double[], Welch> unpaired = how.recorded() ? Welch::ofOne : Welch::of;
@@ -100,5 +101,23 @@ record TestedGap(
                 welch.freedom(),
                 !how.sameNetwork() ? Double.NaN : certain && meanA != meanB ? 0 : welch.pValue(),
                 how.sameNetwork());
+    }
+
+    /** Returns the two-sided p-value of a paired t-test, or {@link Welch#chanceOfConstants} if all differences are equal. */
+    static double pairedP(double[] differences) {
+        if (differences.length < 2) {
+            return Double.NaN;
+        }
+        if (!areEqual(differences)) {
+            return new TTest().tTest(0, differences);
+        }
+        return differences[0] == 0 ? 1 : Welch.chanceOfConstants(differences.length, differences.length);
+    }
+
+    /** Returns whether there are several differences, and they are equal apart from rounding. */
+    static boolean areEqual(double[] differences) {
+        return differences.length > 1
+                && Arrays.stream(differences)
+                        .allMatch(each -> Math.abs(each - differences[0]) <= Welch.ROUNDING * Math.abs(each));
     }
 }

@@ -36,7 +36,7 @@ class BestSettingsTest {
     }
 
     private static ComparisonResult rank(List<Candidate> candidates, String... choices) {
-        Judge judge = new Judge(ResultColumn.PATH_COST, Ranking.LEVEL, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+        Judge judge = new Judge(ResultColumn.PATH_COST, Ranking.LEVEL, 0, (treatment, seeds) -> Pairing.BY_SEED);
         return ComparisonResult.of(
                 candidates,
                 ComparisonSettings.DEFAULT,

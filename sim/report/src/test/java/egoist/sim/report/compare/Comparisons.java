@@ -45,7 +45,7 @@ public final class Comparisons {
         if (observations.names().isEmpty()) {
             return List.of();
         }
-        Judge judge = new Judge(ResultColumn.COST, Ranking.LEVEL, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+        Judge judge = new Judge(ResultColumn.COST, Ranking.LEVEL, 0, (treatment, seeds) -> Pairing.BY_SEED);
         List<Candidate> candidates = new Candidates(observations, ComparisonSettings.DEFAULT).all();
         return ComparisonResult.of(candidates, ComparisonSettings.DEFAULT, judge, true, false)
                 .settings();

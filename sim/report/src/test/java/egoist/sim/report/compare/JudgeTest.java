@@ -35,7 +35,7 @@ class JudgeTest {
     }
 
     private static List<Difference> tests(double[]... sides) {
-        Judge judge = new Judge(ResultColumn.COST, 0.05, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+        Judge judge = new Judge(ResultColumn.COST, 0.05, 0, (treatment, seeds) -> Pairing.BY_SEED);
         List<Candidate> candidates = IntStream.range(0, sides.length)
                 .mapToObj(side -> BareCandidates.of(
                         new Treatment("p" + side, 2, 9, "delay", Point.NONE),
@@ -93,7 +93,7 @@ class JudgeTest {
     void nothingLosesToAReferenceThatWasCutOff() {
         Candidate slow =
                 BareCandidates.of(new Treatment("b", 2, 9, "delay", Point.NONE), Map.of(1, 50.0, 2, 61.0, 3, 70.0));
-        Judge judge = new Judge(ResultColumn.COST, 0.05, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+        Judge judge = new Judge(ResultColumn.COST, 0.05, 0, (treatment, seeds) -> Pairing.BY_SEED);
         for (boolean cutOff : new boolean[] {false, true}) {
             Candidate reference = new Candidate(
                     new Treatment("a", 2, 9, "delay", Point.NONE),

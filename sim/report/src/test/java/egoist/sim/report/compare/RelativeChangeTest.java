@@ -27,7 +27,7 @@ class RelativeChangeTest {
     }
 
     private static Difference test(double[] a, double[] b, double level, boolean paired) {
-        Judge judge = new Judge(ResultColumn.COST, level, 0, (of, seeds) -> new Judge.Pairing(paired, true, false));
+        Judge judge = new Judge(ResultColumn.COST, level, 0, (of, seeds) -> new Pairing(paired, true, false));
         List<Judge.Pair> pairs = List.of(new Judge.Pair(side("a", a), side("b", b)));
         return judge.rows(pairs, judge.family(pairs)).get(0);
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class RoundingTest {
     private static final Judge JUDGE =
-            new Judge(ResultColumn.PATH_COST, Ranking.LEVEL, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+            new Judge(ResultColumn.PATH_COST, Ranking.LEVEL, 0, (treatment, seeds) -> Pairing.BY_SEED);
 
     private static Candidate candidate(String name, SeedValues values, SeedValues delivered) {
         return new Candidate(

@@ -69,7 +69,7 @@ class SentenceTest {
         return ComparisonResult.of(
                 candidates,
                 ComparisonSettings.DEFAULT,
-                new Judge(outcome, Ranking.LEVEL, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED),
+                new Judge(outcome, Ranking.LEVEL, 0, (treatment, seeds) -> Pairing.BY_SEED),
                 true,
                 false);
     }

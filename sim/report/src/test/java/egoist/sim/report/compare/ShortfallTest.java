@@ -65,7 +65,7 @@ class ShortfallTest {
     private static ComparisonResult result(
             List<Candidate> candidates, String outcome, String against, double tolerance) {
         Judge judge = new Judge(
-                Outcomes.column(outcome, false), Ranking.LEVEL, tolerance, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+                Outcomes.column(outcome, false), Ranking.LEVEL, tolerance, (treatment, seeds) -> Pairing.BY_SEED);
         return ComparisonResult.of(
                 candidates, ComparisonSettings.DEFAULT.with("against", against), judge, true, !against.isEmpty());
     }

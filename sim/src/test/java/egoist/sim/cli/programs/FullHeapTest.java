@@ -1,9 +1,10 @@
-package egoist.sim.cli;
+package egoist.sim.cli.programs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.cli.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class FullHeapTest {
+    private static final int PARTIAL = 4;
+
     @TempDir
     private Path folder;
 
@@ -33,7 +36,7 @@ class FullHeapTest {
         Path out = folder.resolve("out");
 
         String err = Run.egoist("run", "" + file, "--allow-programs", "-j", "2", "--out=" + out)
-                .expect(SimExitCodes.PARTIAL)
+                .expect(PARTIAL)
                 .err();
 
         assertTrue(err.contains("MiB is full; raise its limit") && err.contains("fewer threads (-j)"), err);
