@@ -222,13 +222,16 @@ class OwnMeasuresTest {
         assertEquals(
                 List.of(3, 6), List.of(values("bad").size(), values("length").size()));
 
-        runs.write("bad.py", "def measure(history):\n    return 1 if history.links(0) else float('inf')\n");
+        runs.write("bad.py", "def measure(history):\n    return 1 if history.links(0) else float('nan')\n");
         assertHas(
                 run(0, "measures: [bad.py]\ncompare: {by: bad}"),
                 "the ranking leaves out best-response, because some seeds have no value");
         assertEquals(
                 List.of("=1", "=1", "=1", "=", "=", "="),
                 values("bad").stream().sorted(Comparator.reverseOrder()).toList());
+
+        runs.write("bad.py", "def measure(history):\n    return 1 if history.links(0) else float('inf')\n");
+        assertHas(run(0, "measures: [bad.py]\ncompare: {by: bad}"), "ranked last: best-response, because the result is infinite");
         assertHas(run(2, "measures: [bad.py]\ncompare: {by: bed}"), "did you mean 'bad'?");
         assertEquals(times, Files.readString(folder.resolve("out/cells/times.txt")));
     }

@@ -241,12 +241,12 @@ public record Judge(
         SeedValues ofB = column.apply(pair.b);
         List<Integer> common = ofA.common(ofB);
         Pairing how = pairing.apply(pair.b.treatment(), common);
-        double[] a = ofA.values(how.paired ? common : ofA.seeds());
-        double[] b = ofB.values(how.paired ? common : ofB.seeds());
+        double[] a = ofA.values(how.paired() ? common : ofA.seeds());
+        double[] b = ofB.values(how.paired() ? common : ofB.seeds());
         if (DoubleStream.concat(Arrays.stream(a), Arrays.stream(b)).anyMatch(Double::isInfinite)) {
             return TestedGap.ofRanks(how, a, b);
         }
-        boolean fixed = how.paired && hasFixedLinks(pair.a) && hasFixedLinks(pair.b);
+        boolean fixed = how.paired() && hasFixedLinks(pair.a) && hasFixedLinks(pair.b);
         boolean certain = TestedGap.areDistantConstants(a, b) || (fixed && isConstantCost(a) && isConstantCost(b));
         return TestedGap.of(how, a, b, scale.apply(a, b), certain);
     }
