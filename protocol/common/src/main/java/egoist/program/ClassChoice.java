@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
-import java.util.ServiceLoader.Provider;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +90,7 @@ final class ClassChoice {
                 return;
             }
             try {
-                for (Provider<Driver> driver :
+                for (ServiceLoader.Provider<Driver> driver :
                         ServiceLoader.load(Driver.class, this).stream().toList()) {
                     if (driver.type().getClassLoader() == this) {
                         ProgramContext.of(driver.type()).run(driver::get);

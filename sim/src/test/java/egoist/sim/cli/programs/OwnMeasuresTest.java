@@ -231,7 +231,9 @@ class OwnMeasuresTest {
                 values("bad").stream().sorted(Comparator.reverseOrder()).toList());
 
         runs.write("bad.py", "def measure(history):\n    return 1 if history.links(0) else float('inf')\n");
-        assertHas(run(0, "measures: [bad.py]\ncompare: {by: bad}"), "ranked last: best-response, because the result is infinite");
+        assertHas(
+                run(0, "measures: [bad.py]\ncompare: {by: bad}"),
+                "ranked last: best-response, because the result is infinite");
         assertHas(run(2, "measures: [bad.py]\ncompare: {by: bed}"), "did you mean 'bad'?");
         assertEquals(times, Files.readString(folder.resolve("out/cells/times.txt")));
     }
