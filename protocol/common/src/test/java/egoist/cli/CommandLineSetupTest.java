@@ -11,7 +11,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 class CommandLineSetupTest {
-    private static final OutOfMemoryError FULL = new OutOfMemoryError("Java heap space");
+    private final OutOfMemoryError full = new OutOfMemoryError("Java heap space");
 
     private static String said(int code, Runnable command) {
         StringWriter err = new StringWriter();
@@ -31,10 +31,10 @@ class CommandLineSetupTest {
     void aFullHeapIsNoBugHoweverItIsWrapped() {
         for (Runnable command : new Runnable[] {
             () -> {
-                throw FULL;
+                throw full;
             },
-            failing(new IllegalStateException("failed", new CompletionException(FULL))),
-            failing(new IllegalStateException("failed: " + FULL))
+            failing(new IllegalStateException("failed", new CompletionException(full))),
+            failing(new IllegalStateException("failed: " + full))
         }) {
             String said = said(ExitCodes.USAGE, command);
             assertTrue(said.matches(".*the Java heap of \\d+ MiB is full.*-Xmx\\d+m\\R"), said);

@@ -136,6 +136,7 @@ class NodeRuleTest {
                 {"nodes": ["a", "b", "c"], "edges": [{"from": "a", "to": "b", "%1$s": "%2$s"},
                 {"from": "b", "to": "c", "%1$s": "%3$s"}]}""".formatted(heading, twoWay, oneWay);
 
+        assertFalse(links(graph).summary().line().contains("left out"));
         assertEquals("a>b b>a b>c", directions(links(table)));
         assertEquals("a>b b>a b>c", directions(links(graph)));
         assertEquals("", links(graph).doubt());

@@ -285,10 +285,13 @@ final class GraphFile {
     /** Returns the attributes of the links that may divide them into kinds. */
     List<Column> otherColumns() {
         return links.columns().stream()
-                .filter(column -> !ends.all().contains(column)
-                        && !column.title.equals(EXPORTED)
-                        && !LinkDirection.isStatedBy(column.title, column.cells))
+                .filter(column ->
+                        !ends.all().contains(column) && !column.title.equals(EXPORTED) && !statesDirection(column))
                 .toList();
+    }
+
+    private static boolean statesDirection(Column column) {
+        return LinkDirection.isStatedBy(column.title, column.cells);
     }
 
     /** Returns the graph as the links of an overlay. */
@@ -351,7 +354,11 @@ final class GraphFile {
                                 PairListReader.displayName(ends.from()),
                                 PairListReader.displayName(ends.to()),
                                 value == null ? "" : value.displayName())),
-                Stream.concat(ends.all().stream(), Stream.ofNullable(value))
+                Stream.of(
+                                ends.all().stream(),
+                                Stream.ofNullable(value),
+                                links.columns().stream().filter(GraphFile::statesDirection))
+                        .flatMap(columns -> columns)
                         .mapToInt(column -> column.index)
                         .toArray());
     }

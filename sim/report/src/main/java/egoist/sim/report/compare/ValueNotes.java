@@ -133,7 +133,8 @@ record ValueNotes(ComparisonResult result) {
     private Optional<Note> never() {
         Predicate<ComparisonResult.Entry> applies = entry -> entry.verdict() == Verdict.NEVER;
         String name = MeasureLabels.plain(result.outcome().name());
-        String reason = name.equals(ResultColumn.REST_EPOCH.name())
+        boolean converges = name.equals(ResultColumn.REST_EPOCH.name());
+        String reason = converges
                 ? "the peers never stopped changing links"
                 : name.matches("(propagation|reception|broadcast)-.*")
                         ? "too many peers were never reached"
@@ -143,7 +144,11 @@ record ValueNotes(ComparisonResult result) {
                 .map(entry -> entry.candidate().values())
                 .allMatch(values -> values.infinite() == values.seeds().size());
         return note(
-                NoteKind.UNRANKED, applies, "ranked last: ", ", because " + reason + (always ? "" : " in some seeds"));
+                        NoteKind.UNRANKED,
+                        applies,
+                        "ranked last: ",
+                        ", because " + reason + (always ? "" : " in some seeds"))
+                .map(note -> converges ? note.advising("more 'game.epochs' show whether they stop later") : note);
     }
 
     private Optional<Note> incomplete() {
