@@ -59,7 +59,7 @@ public final class LinkDirection {
     }
 
     private static @Nullable Boolean ofWord(String word) {
-        return ONE_WAY.contains(word) || TWO_WAY.contains(word) ? Boolean.valueOf(ONE_WAY.contains(word)) : null;
+        return (ONE_WAY.contains(word) || TWO_WAY.contains(word)) ? Boolean.valueOf(ONE_WAY.contains(word)) : null;
     }
 
     private static String plain(String text) {

@@ -133,7 +133,7 @@ final class GmlParser {
                 tables.doubt = GraphTables.NO_ARROWS;
             }
             Boolean directed =
-                    isOfYed && hasArrow && members.containsKey("graphics.sourceArrow") ? Boolean.FALSE : null;
+                    (isOfYed && hasArrow && members.containsKey("graphics.sourceArrow")) ? Boolean.FALSE : null;
             tables.link(
                     required(members, "an edge", "source"), required(members, "an edge", "target"), members, directed);
         } else {
