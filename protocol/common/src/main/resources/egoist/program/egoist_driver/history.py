@@ -29,7 +29,7 @@ class Event(NamedTuple):
 
 
 class Peer(NamedTuple):
-    """What never changes about a peer. k is the number of links that it may open."""
+    """What never changes about a peer. k is the number of links that it may open, and weight its share of all weight."""
 
     number: int
     group: str
@@ -39,6 +39,8 @@ class Peer(NamedTuple):
     key: int
     k: int
     both_ways: bool
+    weight: float
+    columns: dict[str, str]
 
 
 class Events(Sequence[Event]):
@@ -121,6 +123,7 @@ class History:
         self.end: float = described["end"]
         self.times: tuple[float, ...] = tuple(described["times"])
         self.seed: int = described["seed"]
+        self.pulls: bool = described["pulls"]
         self.peers = tuple(Peer(number, *row) for number, row in enumerate(described["peers"]))
         self.events = self._events = Events(described["file"])
         self._ask = ask
@@ -156,7 +159,8 @@ class History:
         found: dict[int, set[int]] = {peer: set() for peer in self.online(time)}
         for peer, other in (*self._links, *self._back_links(time)):
             if peer in found and other in found:
-                found[peer].add(other)
+                sender, receiver = (other, peer) if self.pulls else (peer, other)
+                found[sender].add(receiver)
         return {peer: sorted(others) for peer, others in found.items()}
 
     def _back_links(self, time: float) -> list[tuple[int, int]]:

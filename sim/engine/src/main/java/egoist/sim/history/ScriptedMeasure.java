@@ -28,6 +28,7 @@ public record ScriptedMeasure(MeasureScript script) implements Measure {
         stored.recordsFile().ifPresent(file -> request.put("records_file", file.toString()));
         request.put("warmup", history.warmup())
                 .put("end", history.end())
+                .put("pulls", history.pulls())
                 .put("seed", history.seed() & MeasureScript.EXACT_BITS);
         DoubleStream.of(history.times()).forEach(request.putArray("times")::add);
         ArrayNode peers = request.putArray("peers");
@@ -39,7 +40,9 @@ public record ScriptedMeasure(MeasureScript script) implements Measure {
                         .add(orNull(peer.latitude()))
                         .add(peer.key() & MeasureScript.EXACT_BITS)
                         .add(peer.k())
-                        .add(peer.bothWays()));
+                        .add(peer.bothWays())
+                        .add(peer.weight())
+                        .add(JsonMapper.shared().<JsonNode>valueToTree(peer.columns())));
         return script.measure(request, question -> costs(stored, question))
                 .valueStream()
                 .map(ScriptedMeasure::result)

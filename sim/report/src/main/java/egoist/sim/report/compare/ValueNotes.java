@@ -35,8 +35,8 @@ record ValueNotes(ComparisonResult result) {
                         noPath(),
                         unsettled(),
                         smallPenalty(),
-                        never(),
                         incomplete(),
+                        never(),
                         unclearShortfall(),
                         failingShortfall(),
                         excused(),
@@ -139,6 +139,11 @@ record ValueNotes(ComparisonResult result) {
                 : name.matches("(propagation|reception|broadcast)-.*")
                         ? "too many peers were never reached"
                         : "the result is infinite";
+        String advice = converges
+                ? "more 'game.epochs' show whether they stop later"
+                : name.startsWith("propagation-p")
+                        ? "a time at :median-source overlooks a few such messages, and propagation-reached gives the share that is reached"
+                        : "";
         boolean always = result.entries()
                 .filter(applies)
                 .map(entry -> entry.candidate().values())
@@ -148,7 +153,7 @@ record ValueNotes(ComparisonResult result) {
                         applies,
                         "ranked last: ",
                         ", because " + reason + (always ? "" : " in some seeds"))
-                .map(note -> converges ? note.advising("more 'game.epochs' show whether they stop later") : note);
+                .map(note -> advice.isEmpty() ? note : note.advising(advice));
     }
 
     private Optional<Note> incomplete() {

@@ -39,13 +39,18 @@ public final class MeasureTable {
         return row.measure().endsWith(DeliveryLog.LOST) && !row.at().contains(":");
     }
 
+    /** Returns whether a row is the time until a share that, in every seed, some message did not reach. */
+    private static boolean isNever(MeasureSummary.Row row) {
+        return row.value().count() == 0 && row.measure().matches("(.*/)?propagation-p[0-9.]+-ms");
+    }
+
     /** Returns the table for a terminal of the given width. */
     public static String of(List<MeasureSummary.Row> rows, int columns) {
         List<MeasureSummary.Row> shown = rows.stream()
                 .filter(row -> (row.at().isEmpty()
                                 || WITH_VARIANTS.stream().anyMatch(row.measure()::endsWith)
                                 || isLostShareOfShownTime(row))
-                        && row.value().count() > 0)
+                        && (row.value().count() > 0 || isNever(row)))
                 .toList();
         Map<String, Double> greatest = new HashMap<>();
         shown.stream()
@@ -98,6 +103,9 @@ public final class MeasureTable {
     }
 
     private static String cell(MeasureSummary.Row row, NumberStyle style, boolean cutOff) {
+        if (isNever(row)) {
+            return "never";
+        }
         Interval value = row.value();
         if (Double.isInfinite(value.mean())) {
             return value.mean() < 0 ? "-infinite" : "infinite";
