@@ -60,7 +60,7 @@ class RankingPropertiesTest {
         return switch (verdict) {
             case BEST, NONE -> 2;
             case UNCLEAR, UNTESTED, CANNOT_DIFFER -> 1;
-            case WORSE, CUT_OFF, DELIVERS_LESS, INCOMPLETE, BOUND, REFERENCE -> 0;
+            case WORSE, CUT_OFF, DELIVERS_LESS, NEVER, INCOMPLETE, BOUND, REFERENCE -> 0;
         };
     }
 
@@ -291,7 +291,7 @@ class RankingPropertiesTest {
                         "\\| " + Pattern.quote(name + " | " + String.join(" | ", cells)) + ".* \\| " + verdict);
                 assertTrue(
                         Pattern.compile(Pattern.quote(" " + name + " " + String.join(" ", cells))
-                                                + "( over| [-+<0-9.]+)* " + verdict)
+                                                + "( over| to| [-+<0-9.()]+)* " + verdict)
                                         .matcher(terminal)
                                         .find()
                                 && row.matcher(markdown).find(),
@@ -307,7 +307,7 @@ class RankingPropertiesTest {
                 assertTrue(
                         csv.out()
                                 .lines()
-                                .anyMatch(line -> line.endsWith("," + name)
+                                .anyMatch(line -> line.contains("," + name + ",")
                                         && line.contains("," + exact + ",")
                                         && line.contains("," + verdict + ",")),
                         where);

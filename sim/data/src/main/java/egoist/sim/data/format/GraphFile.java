@@ -5,6 +5,8 @@ import egoist.sim.data.Amount;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.EndRole;
 import egoist.sim.data.HeapLimit;
+import egoist.sim.data.LinkDirection;
+import egoist.sim.data.NodeRule;
 import egoist.sim.data.Selection;
 import egoist.sim.data.Table;
 import egoist.sim.data.format.LinkFile.Ends;
@@ -105,8 +107,9 @@ final class GraphFile {
             HeapLimit.require(file.path(), (LinkFile.BYTES_PER_LINK + 60L * row.size()) * nodeRows.size());
             nodeRows.add(row);
         });
-        this.nodes = Node.uniquelyNamed(
-                file.path(), Node.withoutPlaceholders(readNodes(idColumn(table), table.textColumns())));
+        int id = idColumn(table);
+        nodeRows.removeIf(row -> id >= 0 && tables.containers.contains(row.text(id)));
+        this.nodes = Node.uniquelyNamed(file.path(), Node.withoutPlaceholders(readNodes(id, table.textColumns())));
         this.idsOfEnds = idsOfEnds(table);
     }
 
@@ -229,6 +232,10 @@ final class GraphFile {
                 throw row.wrong(
                         "a link has no '" + PairListReader.displayName(from.isEmpty() ? ends.from() : ends.to()) + "'");
             }
+            if (tables.containers.contains(from) || tables.containers.contains(to)) {
+                throw DataException.in(
+                        links.file().path(), NodeRule.linkToContainer(tables.containers.contains(from) ? from : to));
+            }
             Boolean directed = tables.isDirected(row);
             lacksDirection |= directed == null;
             consumer.accept(idsOfEnds.getOrDefault(from, from), idsOfEnds.getOrDefault(to, to), directed, row);
@@ -278,10 +285,13 @@ final class GraphFile {
     /** Returns the attributes of the links that may divide them into kinds. */
     List<Column> otherColumns() {
         return links.columns().stream()
-                .filter(column -> !ends.all().contains(column)
-                        && !List.of(EXPORTED, GraphTables.DIRECTED, GraphTables.UNDIRECTED)
-                                .contains(column.title))
+                .filter(column ->
+                        !ends.all().contains(column) && !column.title.equals(EXPORTED) && !statesDirection(column))
                 .toList();
+    }
+
+    private static boolean statesDirection(Column column) {
+        return LinkDirection.isStatedBy(column.title, column.cells);
     }
 
     /** Returns the graph as the links of an overlay. */
@@ -327,7 +337,13 @@ final class GraphFile {
                 exported || format.equals(GraphFormat.EDGE_LIST) ? List.of() : nodes,
                 !lacksDirection,
                 doubt(),
-                described(LinkFile.summary(overlay), null));
+                described(
+                        LinkFile.summary(
+                                overlay,
+                                nodes.stream()
+                                        .map(node -> names.getOrDefault(node.id(), node.id()))
+                                        .toList()),
+                        null));
     }
 
     /** Adds to a summary which attributes and links were used, and which were left out. */
@@ -338,7 +354,11 @@ final class GraphFile {
                                 PairListReader.displayName(ends.from()),
                                 PairListReader.displayName(ends.to()),
                                 value == null ? "" : value.displayName())),
-                Stream.concat(ends.all().stream(), Stream.ofNullable(value))
+                Stream.of(
+                                ends.all().stream(),
+                                Stream.ofNullable(value),
+                                links.columns().stream().filter(GraphFile::statesDirection))
+                        .flatMap(columns -> columns)
                         .mapToInt(column -> column.index)
                         .toArray());
     }

@@ -1,6 +1,7 @@
 package egoist.sim.data.format;
 
 import egoist.sim.data.DataFile;
+import egoist.sim.data.LinkDirection;
 import egoist.sim.input.DataException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -64,10 +65,14 @@ record JsonGraph(JsonInput graph, @Nullable String nodes, String links) {
 
     private static void search(JsonInput input, Object outline, List<JsonGraph> found) {
         Map<String, Object> members = JsonInput.members(outline);
-        Optional<String> links = Stream.of("links", "edges")
+        // Read as a table, a graph with less usual keys would lose the direction that it states.
+        int keys = members.containsKey("directed") ? 3 : 2;
+        Optional<String> links = Stream.of("links", "edges", "connections")
+                .limit(keys)
                 .filter(key -> members.get(key) instanceof List<?>)
                 .findFirst();
-        Optional<String> nodes = Stream.of("nodes", "vertices")
+        Optional<String> nodes = Stream.of("nodes", "vertices", "hosts")
+                .limit(keys)
                 .filter(key -> members.get(key) instanceof List<?> || members.get(key) instanceof Map<?, ?>)
                 .findFirst();
         if (links.isPresent()
@@ -183,7 +188,7 @@ record JsonGraph(JsonInput graph, @Nullable String nodes, String links) {
                 String value = stated.getOrDefault(key, "")
                         .replaceFirst("^(directed|mixed)$", "true")
                         .replaceFirst("^undirected$", "false");
-                Boolean directed = GraphTables.truth(value);
+                Boolean directed = LinkDirection.truth(value);
                 if (directed != null) {
                     return directed;
                 }

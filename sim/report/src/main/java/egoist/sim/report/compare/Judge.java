@@ -3,7 +3,6 @@ package egoist.sim.report.compare;
 import egoist.sim.measure.MeasureLabels;
 import egoist.sim.policy.PolicyProfile;
 import egoist.sim.policy.UntouchedLinks;
-import egoist.sim.report.Interval;
 import egoist.sim.report.SeedValues;
 import egoist.sim.report.Treatment;
 import egoist.sim.result.Outcomes;
@@ -19,9 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.commons.math3.stat.inference.TTest;
 
 /**
  * Decides whether one alternative B, such as a neighbour selection policy, has a significantly better result than
@@ -48,12 +47,6 @@ public record Judge(
     private static final String SHARES =
             "(messages-delivered-share|propagation-reached|(unreachable(-to)?|\\w+-missed)-share)(:.*)?";
 
-    /** @param recorded whether one side is the single observation of a real overlay */
-    record Pairing(boolean paired, boolean sameNetwork, boolean recorded) {
-        /** Within one run, a seed gives every treatment the same network. */
-        static final Pairing BY_SEED = new Pairing(true, true, false);
-    }
-
     record Pair(Candidate a, Candidate b) {
         /** Returns a key that is equal for the pairs (a, b) and (b, a). */
         Set<Treatment> key() {
@@ -63,28 +56,6 @@ public record Judge(
         /** Returns the values of one side. If either time counts its lost messages, both must. */
         SeedValues values(Candidate side) {
             return a.cutOff() || b.cutOff() ? side.countingLost() : side.values();
-        }
-    }
-
-    /** @param tested the mean gap on the scale of the test */
-    private record Test(
-            double meanA,
-            double meanB,
-            Interval difference,
-            Interval tested,
-            boolean ofRatios,
-            double pValue,
-            boolean sameNetwork) {
-        double relative() {
-            return meanA == 0 ? Double.NaN : difference.mean() / Math.abs(meanA);
-        }
-
-        /** The interval of a ratio reaches from exp(mean - half) to exp(mean + half). */
-        double relativeHalfWidth() {
-            if (ofRatios) {
-                return StrictMath.exp(tested.mean()) * StrictMath.sinh(tested.halfWidth());
-            }
-            return meanA == 0 ? Double.NaN : difference.halfWidth() / Math.abs(meanA);
         }
     }
 
@@ -103,12 +74,12 @@ public record Judge(
         Map<Object, Integer> places = new HashMap<>();
         double[] unadjusted = new double[members.size()];
         int[] place = new int[members.size()];
-        List<Test> tests = new ArrayList<>();
+        List<TestedGap> tests = new ArrayList<>();
         for (int i = 0; i < place.length; i++) {
             Pair pair = members.get(i);
             tests.add(test(pair, pair::values, Gaps::of));
             double p =
-                    whyUntested(pair).isEmpty() ? Math.max(tests.get(i).pValue, pValueOfShortfall(pair)) : Double.NaN;
+                    whyUntested(pair).isEmpty() ? Math.max(tests.get(i).pValue(), pValueOfShortfall(pair)) : Double.NaN;
             Object data = List.of(Set.copyOf(List.of(pair.values(pair.a), pair.values(pair.b))), p);
             place[i] = Objects.requireNonNullElse(places.putIfAbsent(data, i), i);
             unadjusted[i] = place[i] == i ? p : Double.NaN;
@@ -118,7 +89,9 @@ public record Judge(
         for (int i = 0; i < place.length; i++) {
             family.put(
                     members.get(i).key(),
-                    new Significance(adjusted[place[i]], Math.abs(tests.get(i).relative()) <= tolerance));
+                    new Significance(
+                            adjusted[place[i]],
+                            Math.abs(tests.get(i).change(level).value()) <= tolerance));
         }
         return family;
     }
@@ -196,11 +169,11 @@ public record Judge(
                 .anyMatch(this::isSignificantDrop);
     }
 
-    private boolean isSignificantDrop(Test test) {
-        double shortfall = -test.difference.mean();
+    private boolean isSignificantDrop(TestedGap test) {
+        double shortfall = -test.difference().mean();
         // The same shortfall in every seed counts even if the seeds are few, because it can only prevent a win.
-        boolean constant = test.difference.halfWidth() <= Welch.ROUNDING * shortfall;
-        return shortfall > 0 && (constant || test.pValue < level);
+        boolean constant = test.difference().halfWidth() <= Welch.ROUNDING * shortfall;
+        return shortfall > 0 && (constant || test.pValue() < level);
     }
 
     /**
@@ -235,6 +208,14 @@ public record Judge(
         return (values.average() - other.values().average()) * (moreIsBetter(other) ? 1 : -1) > 0;
     }
 
+    /** Returns whether a seed has the worst possible value, as when the policy never converged. */
+    boolean isNever(Candidate candidate) {
+        return candidate
+                .values()
+                .bySeed()
+                .containsValue(moreIsBetter(candidate) ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY);
+    }
+
     boolean moreIsBetter(Candidate candidate) {
         return Outcomes.moreIsBetter(outcome, candidate.treatment().metric());
     }
@@ -249,37 +230,25 @@ public record Judge(
 
     private double pValueOfShortfall(Pair pair, Candidate less, Candidate more) {
         return keepsLead(less, more) && deliversLess(less, more)
-                ? test(pair, each -> each.equals(less) ? filled(less, more) : each.values(), Gaps::of).pValue
+                ? test(pair, each -> each.equals(less) ? filled(less, more) : each.values(), Gaps::of)
+                        .pValue()
                 : 0;
     }
 
-    private Test test(Pair pair, Function<Candidate, SeedValues> column, BiFunction<double[], double[], Gaps> scale) {
+    private TestedGap test(
+            Pair pair, Function<Candidate, SeedValues> column, BiFunction<double[], double[], Gaps> scale) {
         SeedValues ofA = column.apply(pair.a);
         SeedValues ofB = column.apply(pair.b);
         List<Integer> common = ofA.common(ofB);
         Pairing how = pairing.apply(pair.b.treatment(), common);
-        double[] a = ofA.values(how.paired ? common : ofA.seeds());
-        double[] b = ofB.values(how.paired ? common : ofB.seeds());
-        double meanA = Interval.of(a).mean();
-        double meanB = Interval.of(b).mean();
-        Gaps gaps = scale.apply(a, b);
-        if (how.paired) {
-            Interval difference = Interval.of(new Gaps(a, b, false).bySeed());
-            double[] tested = gaps.bySeed();
-            boolean certain = hasFixedLinks(pair.a) && hasFixedLinks(pair.b) && isConstantCost(a) && isConstantCost(b);
-            double p = certain && tested[0] != 0 ? 0 : pValue(tested);
-            return new Test(meanA, meanB, difference, Interval.of(tested), gaps.ofRatios(), p, true);
+        double[] a = ofA.values(how.paired() ? common : ofA.seeds());
+        double[] b = ofB.values(how.paired() ? common : ofB.seeds());
+        if (DoubleStream.concat(Arrays.stream(a), Arrays.stream(b)).anyMatch(Double::isInfinite)) {
+            return TestedGap.ofRanks(how, a, b);
         }
-        BiFunction<double[], double[], Welch> unpaired = how.recorded ? Welch::ofOne : Welch::of;
-        Welch welch = unpaired.apply(gaps.a(), gaps.b());
-        return new Test(
-                meanA,
-                meanB,
-                unpaired.apply(a, b).difference(),
-                welch.difference(),
-                gaps.ofRatios(),
-                how.sameNetwork ? welch.pValue() : Double.NaN,
-                how.sameNetwork);
+        boolean fixed = how.paired() && hasFixedLinks(pair.a) && hasFixedLinks(pair.b);
+        boolean certain = TestedGap.areDistantConstants(a, b) || (fixed && isConstantCost(a) && isConstantCost(b));
+        return TestedGap.of(how, a, b, scale.apply(a, b), certain);
     }
 
     /** Nothing is drawn for such links, so on one network their costs do not repeat by chance. */
@@ -292,7 +261,7 @@ public record Judge(
 
     private boolean isConstantCost(double[] values) {
         return (ResultColumn.COST.isCalled(outcome.name()) || ResultColumn.PATH_COST.isCalled(outcome.name()))
-                && areEqual(values);
+                && TestedGap.areEqual(values);
     }
 
     private static Optional<Difference.Verdict> whyUntested(Pair pair) {
@@ -305,27 +274,29 @@ public record Judge(
         return Optional.of(Difference.Verdict.CANNOT_DIFFER).filter(verdict -> pair.b.cannotDifferFrom(pair.a));
     }
 
-    private Difference row(Pair pair, Test test, Significance significance) {
-        double difference = test.difference.mean();
+    private Difference row(Pair pair, TestedGap test, Significance significance) {
+        double difference = test.difference().mean();
         double p = significance.pValue;
         Difference.Verdict byOutcome = Difference.Verdict.SAME;
         if (difference != 0 && Double.isNaN(p)) {
             byOutcome = Difference.Verdict.TOO_FEW;
-        } else if (difference * test.tested.mean() > 0 && p < level && !significance.tolerated) {
+        } else if (difference * test.tested().mean() > 0 && p < level && !significance.tolerated) {
             // One large seed can move the mean against the ratios, and then neither side wins.
             byOutcome = (difference > 0) == moreIsBetter(pair.b) ? Difference.Verdict.BETTER : Difference.Verdict.WORSE;
         }
-        Difference.Verdict verdict = test.sameNetwork
+        if (isNever(pair.b) && !isNever(pair.a) && byOutcome != Difference.Verdict.WORSE) {
+            byOutcome = Difference.Verdict.NEVER;
+        }
+        Difference.Verdict verdict = test.sameNetwork()
                 ? whyUntested(pair).orElse(verdict(pair, byOutcome))
                 : Difference.Verdict.OTHER_NETWORK;
         return new Difference(
                 pair.b.treatment(),
-                test.meanA,
-                test.meanB,
-                test.difference,
-                test.tested,
-                test.relative(),
-                test.relativeHalfWidth(),
+                test.meanA(),
+                test.meanB(),
+                test.agreeingDifference(level),
+                test.tested(),
+                test.change(level),
                 p,
                 verdict);
     }
@@ -350,22 +321,9 @@ public record Judge(
         return winnerFallsShort ? Difference.Verdict.SAME : verdict;
     }
 
-    /** Returns the two-sided p-value of a paired t-test, or {@link Welch#chanceOfConstants} if all differences are equal. */
+    /** Returns the two-sided p-value of a paired t-test; see {@link TestedGap#pairedP}. */
     public static double pValue(double[] differences) {
-        if (differences.length < 2) {
-            return Double.NaN;
-        }
-        if (!areEqual(differences)) {
-            return new TTest().tTest(0, differences);
-        }
-        return differences[0] == 0 ? 1 : Welch.chanceOfConstants(differences.length, differences.length);
-    }
-
-    /** Returns whether there are several differences, and they are equal apart from rounding. */
-    static boolean areEqual(double[] differences) {
-        return differences.length > 1
-                && Arrays.stream(differences)
-                        .allMatch(each -> Math.abs(each - differences[0]) <= Welch.ROUNDING * Math.abs(each));
+        return TestedGap.pairedP(differences);
     }
 
     /** Adjusts p-values by Holm's step-down method. NaN values stay NaN and do not count as tests. */

@@ -8,6 +8,7 @@ import egoist.sim.result.NumberStyle;
 import egoist.sim.result.Outcomes;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,15 +88,23 @@ final class RankingColumns {
 
     Function<Entry, String> means() {
         List<String> units = result.entries().map(this::unit).distinct().toList();
-        double[] means =
-                result.entries().mapToDouble(entry -> entry.mean().mean()).toArray();
-        NumberStyle style = NumberStyle.of(units.contains("") ? 4 : 3, means).separating(means);
-        return entry -> result.isNever(entry)
-                ? "never"
-                : (entry.candidate().cutOff() && entry.mean().count() > 0
-                                ? "over " + style.text(entry.mean().mean())
-                                : style.text(entry.mean().mean(), entry.mean().halfWidth()))
-                        + (units.size() > 1 ? " " + unit(entry) : "");
+        Map<String, NumberStyle> styles = new HashMap<>();
+        return entry -> entry.candidate().infiniteText().orElseGet(() -> {
+            NumberStyle style = styles.computeIfAbsent(unit(entry), this::style);
+            return (entry.candidate().cutOff() && entry.mean().count() > 0
+                            ? "over " + style.text(entry.mean().mean())
+                            : style.text(entry.mean().mean(), entry.mean().halfWidth()))
+                    + (units.size() > 1 ? " " + unit(entry) : "");
+        });
+    }
+
+    /** Each unit has its own decimals, because loads below 1 would give a bandwidth six digits. */
+    private NumberStyle style(String unit) {
+        double[] means = result.entries()
+                .filter(entry -> unit(entry).equals(unit))
+                .mapToDouble(entry -> entry.mean().mean())
+                .toArray();
+        return NumberStyle.of(unit.isEmpty() ? 4 : 3, means).separating(means);
     }
 
     /** The change of a lower bound is a lower bound too, which has no interval. */
@@ -130,6 +139,10 @@ final class RankingColumns {
         }
         if (result.entries().anyMatch(entry -> entry.mean().count() > 1)) {
             lines.add("+- gives the 95 % confidence interval");
+        }
+        if (result.entries().map(ofTest(Difference::changeText)).anyMatch(cell -> cell.endsWith(")"))) {
+            lines.add("parentheses give both ends of a change's "
+                    + NumberText.text(100 - 100 * Math.max(result.level(), Ranking.LEVEL)) + " % confidence interval");
         }
         return lines;
     }

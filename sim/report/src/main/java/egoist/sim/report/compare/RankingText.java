@@ -13,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
  */
 public record RankingText(ComparisonResult comparisonResult) {
 
+    private static final Pattern SEVERAL_VALUES = Pattern.compile("([\\w.-]++) ?= ?([^\\s|]++(?:\\|[^\\s|]++)++)");
     private static final int MAX_NAMES = 8;
 
     /** Returns a heading such as {@code Time until 90 % have a message, by policy, in mode protocol}. */
@@ -59,6 +62,11 @@ public record RankingText(ComparisonResult comparisonResult) {
     /** Returns what all settings share, and how to read the numbers. */
     public String caption() {
         List<String> parts = new ArrayList<>(shared());
+        // The page shows the selected values themselves.
+        parts.replaceAll(part -> SEVERAL_VALUES
+                .matcher(part)
+                .replaceAll(match -> Matcher.quoteReplacement(
+                        match.group(2).split("\\|", -1).length + " values of " + match.group(1))));
         parts.addAll(seeds());
         parts.add(direction());
         return String.join(", ", parts);
@@ -152,9 +160,14 @@ public record RankingText(ComparisonResult comparisonResult) {
 
     /** Returns the leader of a setting, and the competitors that could lead with the same mean. */
     private static List<ComparisonResult.Entry> tied(ComparisonResult.Setting setting) {
-        double best = setting.leader().mean().mean();
+        ComparisonResult.Entry leader = setting.leader();
         return setting.entries().stream()
-                .filter(entry -> entry.competes() && entry.mean().mean() == best && !entry.isAheadByShortfall())
+                .filter(entry -> entry.competes() && !entry.isAheadByShortfall())
+                .filter(entry -> leader.candidate().values().infinite() > 0
+                        ? entry.candidate()
+                                .infiniteText()
+                                .equals(leader.candidate().infiniteText())
+                        : entry.mean().mean() == leader.mean().mean())
                 .toList();
     }
 
@@ -171,13 +184,16 @@ public record RankingText(ComparisonResult comparisonResult) {
                 || entries.stream().skip(1).allMatch(entry -> entry.verdict().isOfMesh())) {
             return "";
         }
+        if (leader.verdict() == Verdict.NEVER) {
+            return "There is no winner, because no result is finite.";
+        }
         if (!leader.competes()) {
             return "Nothing can be ranked.";
         }
         if (leader.verdict() == Verdict.CUT_OFF) {
             return "There is no winner, because even the best time is cut off.";
         }
-        if (!entries.get(1).competes()) {
+        if (entries.stream().skip(1).noneMatch(entry -> entry.competes() || entry.verdict() == Verdict.NEVER)) {
             return name(leader) + " is the only one that can be ranked.";
         }
         if (leader.verdict() == Verdict.CANNOT_DIFFER) {

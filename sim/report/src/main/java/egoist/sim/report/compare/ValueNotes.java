@@ -130,25 +130,40 @@ record ValueNotes(ComparisonResult result) {
                 .map(note -> note.advising(Remedy.set("penalty", 0).followedBy(" to get one that exceeds every path")));
     }
 
+    private Optional<Note> never() {
+        Predicate<ComparisonResult.Entry> applies = entry -> entry.verdict() == Verdict.NEVER;
+        String name = MeasureLabels.plain(result.outcome().name());
+        boolean converges = name.equals(ResultColumn.REST_EPOCH.name());
+        String reason = converges
+                ? "the peers never stopped changing links"
+                : name.matches("(propagation|reception|broadcast)-.*")
+                        ? "too many peers were never reached"
+                        : "the result is infinite";
+        String advice = converges
+                ? "more 'game.epochs' show whether they stop later"
+                : name.startsWith("propagation-p")
+                        ? "a time at :median-source overlooks a few such messages, and propagation-reached gives the share that is reached"
+                        : "";
+        boolean always = result.entries()
+                .filter(applies)
+                .map(entry -> entry.candidate().values())
+                .allMatch(values -> values.infinite() == values.seeds().size());
+        return note(
+                        NoteKind.UNRANKED,
+                        applies,
+                        "ranked last: ",
+                        ", because " + reason + (always ? "" : " in some seeds"))
+                .map(note -> advice.isEmpty() ? note : note.advising(advice));
+    }
+
     private Optional<Note> incomplete() {
         String start = "the ranking leaves out ";
         return note(
                         NoteKind.UNRANKED,
-                        entry -> entry.verdict() == Verdict.INCOMPLETE && !result.isNever(entry),
+                        entry -> entry.verdict() == Verdict.INCOMPLETE,
                         start,
                         ", because some seeds have no value")
                 .map(note -> note.advising("run any missing simulations, or compare by a measure that all seeds have"));
-    }
-
-    private Optional<Note> never() {
-        return note(
-                        NoteKind.UNRANKED,
-                        result::isNever,
-                        "some message never reaches this share with ",
-                        ", which therefore ranks last")
-                .map(
-                        note -> note.advising(
-                                "a time at :median-source overlooks a few such messages, and propagation-reached gives the share that is reached"));
     }
 
     private Optional<Note> unclearShortfall() {

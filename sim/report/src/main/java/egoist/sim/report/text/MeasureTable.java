@@ -54,7 +54,7 @@ public final class MeasureTable {
                 .toList();
         Map<String, Double> greatest = new HashMap<>();
         shown.stream()
-                .filter(row -> !isNever(row))
+                .filter(row -> Double.isFinite(row.value().mean()))
                 .forEach(row ->
                         greatest.merge(row.measure(), Math.abs(row.value().mean()), Math::max));
         if (shown.isEmpty()) {
@@ -107,6 +107,9 @@ public final class MeasureTable {
             return "never";
         }
         Interval value = row.value();
+        if (Double.isInfinite(value.mean())) {
+            return value.mean() < 0 ? "-infinite" : "infinite";
+        }
         return (cutOff ? "over " + style.text(value.mean()) : style.text(value.mean(), value.halfWidth()))
                 + (value.count() < row.seeds() ? " (" + value.count() + " of " + row.seeds() + " seeds)" : "");
     }

@@ -35,7 +35,7 @@ class JudgeTest {
     }
 
     private static List<Difference> tests(double[]... sides) {
-        Judge judge = new Judge(ResultColumn.COST, 0.05, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+        Judge judge = new Judge(ResultColumn.COST, 0.05, 0, (treatment, seeds) -> Pairing.BY_SEED);
         List<Candidate> candidates = IntStream.range(0, sides.length)
                 .mapToObj(side -> BareCandidates.of(
                         new Treatment("p" + side, 2, 9, "delay", Point.NONE),
@@ -53,13 +53,13 @@ class JudgeTest {
         Difference ratios =
                 tests(new double[] {50, 100, 200}, new double[] {61, 119, 243}).get(0);
         assertEquals(0.0016552622, ratios.pValue(), 1e-9);
-        assertEquals(0.0400711214, ratios.relativeHalfWidth(), 1e-7);
+        assertEquals(0.0400711214, ratios.change().halfWidth(), 1e-7);
         assertEquals("+21 +-4", ratios.changeText());
         assertEquals(Difference.Verdict.WORSE, ratios.verdict());
         Difference differences =
                 tests(new double[] {0, 100, 200}, new double[] {11, 119, 243}).get(0);
         assertEquals(0.1270465293, differences.pValue(), 1e-9);
-        assertEquals(0.4136916010, differences.relativeHalfWidth(), 1e-7);
+        assertEquals(0.4136916010, differences.change().halfWidth(), 1e-7);
     }
 
     @Test
@@ -93,7 +93,7 @@ class JudgeTest {
     void nothingLosesToAReferenceThatWasCutOff() {
         Candidate slow =
                 BareCandidates.of(new Treatment("b", 2, 9, "delay", Point.NONE), Map.of(1, 50.0, 2, 61.0, 3, 70.0));
-        Judge judge = new Judge(ResultColumn.COST, 0.05, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+        Judge judge = new Judge(ResultColumn.COST, 0.05, 0, (treatment, seeds) -> Pairing.BY_SEED);
         for (boolean cutOff : new boolean[] {false, true}) {
             Candidate reference = new Candidate(
                     new Treatment("a", 2, 9, "delay", Point.NONE),
