@@ -137,6 +137,7 @@ final class EgoistProfiles {
                                         + "peer computes the distances from its link state, so it sends as much as under best-response. All targets have "
                                         + "the same weight. Under the metric bandwidth, it minimises sums of inverse bandwidths.")
                         .style(37)
+                        .color("#dd0044")
                         .has(Trait.RECOMMENDED)
                         .has(Trait.FASTEST_SUBSTITUTE)
                         .decision(Decision.SAMPLED)

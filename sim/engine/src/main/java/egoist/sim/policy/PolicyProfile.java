@@ -25,6 +25,8 @@ import java.util.function.Predicate;
  * @param traffic the formula for the control traffic in the mode without simulated messages ({@code mode: game})
  * @param style the number of its line style in charts, or {@link #NO_STYLE} for a free one that is derived from its
  *     label. Numbers only keep the look that older policies have in published charts, so a new policy has none
+ * @param color for a policy that is often compared, a colour as {@code #rrggbb} that differs from the other such
+ *     policies' and from those of the first styles; otherwise empty
  * @param referenceRank ratios refer to the policy of a run that has the least positive rank; 0 for never
  * @param fasterVariant what to simulate instead with thousands of peers; may be empty
  * @param onlyMembers whether given parameters make a peer decide by the list of members alone
@@ -38,6 +40,7 @@ public record PolicyProfile(
         Decision decision,
         Traffic traffic,
         int style,
+        String color,
         int referenceRank,
         String fasterVariant,
         Predicate<Map<String, Object>> onlyMembers,
@@ -191,6 +194,7 @@ public record PolicyProfile(
         private Decision decision = Decision.ROW;
         private Traffic traffic = Traffic.LINK_STATE;
         private int style = NO_STYLE;
+        private String color = "";
         private int referenceRank;
         private String fasterVariant = "";
         private Predicate<Map<String, Object>> onlyMembers = values -> false;
@@ -215,6 +219,11 @@ public record PolicyProfile(
 
         Builder style(int value) {
             style = value;
+            return this;
+        }
+
+        Builder color(String value) {
+            color = value;
             return this;
         }
 
@@ -252,6 +261,7 @@ public record PolicyProfile(
                     decision,
                     traffic,
                     style,
+                    color,
                     referenceRank,
                     fasterVariant,
                     onlyMembers,

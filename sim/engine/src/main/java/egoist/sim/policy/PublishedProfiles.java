@@ -40,6 +40,7 @@ final class PublishedProfiles {
                                 "It is based on the paper's abstract and on later descriptions. Here, a peer knows the closest of all members; "
                                         + "the original finds them in a sample.")
                         .style(10)
+                        .color("#99aa00")
                         .has(Trait.LISTED_FIRST)
                         .knowsOnlyMembersIf(
                                 values -> values.get("close") instanceof Number close && close.doubleValue() == 0),
@@ -72,6 +73,7 @@ final class PublishedProfiles {
                         .decision(Decision.SAMPLED),
                 profile("perigee-subset", PERIGEE, Knowledge.DELIVERIES, ROUNDS)
                         .style(9)
+                        .color("#885511")
                         .has(Trait.LISTED_FIRST)
                         .decision(Decision.SAMPLED),
                 profile(
@@ -89,6 +91,7 @@ final class PublishedProfiles {
                                 "It is based on descriptions of the paper. Here, a peer knows the closest members from the start; the original "
                                         + "starts with random neighbours. A round is one epoch.")
                         .style(12)
+                        .color("#44aabb")
                         .has(Trait.LISTED_FIRST)
                         .decision(Decision.SAMPLED),
                 profile(
@@ -99,6 +102,7 @@ final class PublishedProfiles {
                                         + " peers whose score is above the median, and remove neighbours only above the maximum mesh size D_hi. This"
                                         + " model adds random peers, removes surplus neighbours at once, and has neither gossip nor flood publishing.")
                         .style(11)
+                        .color("#33bb77")
                         .decision(Decision.SAMPLED)
                         .note(values ->
                                 "is a tuned GossipSub with scores (threshold " + values.getOrDefault("threshold", 0.1)
@@ -119,7 +123,8 @@ final class PublishedProfiles {
                                         + " feeler connections or periodic replacement of a block-relay peer. A peer with 125 links gets no new ones unless"
                                         + " all others are full too, whereas Bitcoin Core evicts an inbound peer. Two peers may draw each other as initial "
                                         + "neighbours, and then share one link.")
-                        .style(29),
+                        .style(29)
+                        .color("#5533ff"),
                 profile(
                                 "cardano",
                                 "the peer selection governor of Cardano (ouroboros-network)",

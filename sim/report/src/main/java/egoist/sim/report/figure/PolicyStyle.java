@@ -13,8 +13,8 @@ import java.util.Map;
 /**
  * The colour, dash pattern and marker with which charts draw the curve of a neighbour selection policy. A built-in
  * policy has the same dashes and marker in every experiment, so it can be recognized in greyscale print. The ten most
- * common ones keep their colours beside any other built-in policy; the others do unless a similar one is taken. The colours follow the palette of Okabe and
- * Ito, adjusted to show on both white and black.
+ * common ones keep their colours beside any other built-in policy; the others do unless a similar one is taken. The
+ * colours follow the palette of Okabe and Ito, adjusted to show on both white and black.
  *
  * @param color colour as {@code #rrggbb}
  * @param dash lengths of dashes and gaps in pixels; empty for a solid line
@@ -25,18 +25,7 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
     private static final List<String> COLORS =
             List.of("#d55e00", "#4488ff", "#009e73", "#9933bb", "#c08a00", "#3aa6b9", "#8c6d46", "#5f6fd0", "#c4517a");
 
-    /**
-     * The colours of the other policies that are compared most often. They differ from each other and from the first four
-     * above, so that none of these ten ever gives way to another.
-     */
-    private static final Map<String, String> RESERVED = Map.of(
-            "bounded-best-response", "#dd0044",
-            "close-random", "#99aa00",
-            "bitcoin", "#5533ff",
-            "scramble", "#44aabb",
-            "gossipsub", "#33bb77",
-            "perigee-subset", "#885511");
-
+    /** The policies with these first styles never give way to another, like those whose profile reserves a colour. */
     private static final int FIRST_COLORS = 4;
 
     private static final List<List<Integer>> DASHES = List.of(
@@ -104,7 +93,8 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
         List<String> order = new ArrayList<>(policies);
         order.sort(Comparator.comparing((String policy) -> !own.contains(policy))
                 .thenComparing(policy -> declared(policy) == PolicyProfile.NO_STYLE)
-                .thenComparing(policy -> declared(policy) >= FIRST_COLORS && !RESERVED.containsKey(policy))
+                .thenComparing(policy ->
+                        declared(policy) >= FIRST_COLORS && reserved(policy).isEmpty())
                 .thenComparingInt(PolicyStyle::declared));
         // The full mesh stays grey, like its bar in a ranking.
         Palette palette = new Palette(COLORS);
@@ -132,7 +122,7 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
         }
         if (declared(policy) != PolicyProfile.NO_STYLE) {
             PolicyStyle style = styleAt(declared(policy));
-            return new PolicyStyle(RESERVED.getOrDefault(policy, style.color), style.dash, style.marker);
+            return reserved(policy).isEmpty() ? style : new PolicyStyle(reserved(policy), style.dash, style.marker);
         }
         List<Integer> taken = new ArrayList<>();
         policies.forEach(label -> taken.add(declared(label)));
@@ -166,6 +156,10 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
 
     private static int declared(String label) {
         return PolicyProfile.orOwn(label).style();
+    }
+
+    private static String reserved(String label) {
+        return PolicyProfile.orOwn(label).color();
     }
 
     private static int free(String label, List<Integer> taken) {
