@@ -224,11 +224,17 @@ final class DeployCommand implements Callable<Integer> {
         return report.hasFailures() || unfinished || damage != null ? ExitCodes.ERROR : ExitCodes.OK;
     }
 
-    /** Returns the time until all members have had their turn and their epochs. A deployment's number is the time of its
-     * signing, unless an earlier one was signed with a clock that was ahead. */
+    /**
+     * Returns the time until all members have had their turn and their epochs. A deployment's number is the time of its
+     * signing, unless an earlier one was signed with a clock that was ahead.
+     */
     private static Duration improving(Deployment deployment, RolloutReport report, NodeConfig config) {
-        Duration whole = Deployment.duration(report.document().path("members").size())
-                .plus(Rollout.improving(config.recipe().config()));
+        // A running node knows its epoch, which the configuration of 'dev' lacks.
+        long seconds = report.document()
+                .path("settlingSeconds")
+                .asLong(Rollout.improving(config.recipe().config()).toSeconds());
+        Duration whole =
+                Deployment.duration(report.document().path("members").size()).plusSeconds(seconds);
         long ageMillis = System.currentTimeMillis() - deployment.number();
         if (ageMillis < 0) {
             return report.start() == null ? Duration.ZERO : whole;

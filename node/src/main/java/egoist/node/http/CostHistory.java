@@ -141,8 +141,9 @@ final class CostHistory {
         verdict.cost().ifPresent(cost -> state.put("costAfter", cost));
     }
 
-    /** Adds the final verdict to the document {@code /v1/deployment}, if it is about that document's deployment. */
+    /** Adds the time to settle to the document {@code /v1/deployment}, and the final verdict if it is about that deployment. */
     ObjectNode withVerdict(ObjectNode deployment) {
+        deployment.put("settlingSeconds", improving.toSeconds());
         Judged last = judged;
         return last != null && last.number == deployment.path("number").asLong()
                 ? deployment.put("settledCost", last.cost)

@@ -125,6 +125,11 @@ class CostHistoryTest {
         JsonNode cost = latestAfter(110).required("meanCost");
         assertNotEquals(early.path("meanCost"), cost);
         assertEquals(cost, history.withVerdict(DeploymentPage.of(node)).required("settledCost"));
+        assertEquals(
+                IMPROVING.toSeconds(),
+                history.withVerdict(DeploymentPage.of(node))
+                        .required("settlingSeconds")
+                        .asLong());
         Random random = new Random(seed);
         for (int step = 0; step < 20; step++) {
             int member = 1 + random.nextInt(5);
