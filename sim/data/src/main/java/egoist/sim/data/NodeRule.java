@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 public final class NodeRule {
     /** Short words such as {@code lon} and {@code ram} are left out, because hosts have such names. */
     private static final Pattern ATTRIBUTE = Pattern.compile(
-            "(?i)stakes?|weight|voting[ _-]?power|(cpu[ _-]?)?core(s|[ _-]?count)|v?cpus|memory|uptime|latitude|longitude");
+            "(?i)stakes?|weight|voting[ _-]?power|(cpu[ _-]?)?core(s|[ _-]?count)|v?cpus|memory|uptime|port|asn|latitude|longitude");
 
     private NodeRule() {}
 

@@ -91,6 +91,7 @@ class NodeRuleTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             stake, cores  | ,a,b,stake,cores/ a,0,10,100,4/ b,10,0,20,4
             stake         | {"a": {"stake": 9000000000, "b": 10}, "b": {"stake": 7, "a": 10}}
+            port          | {"a": {"b": 10, "port": 80}, "b": {"a": 10}, "c": {}}
             region        | {"a": {"slots": 9, "region": "eu"}, "b": {"slots": 7, "region": "us"}}
             peers         | {"a": {"slots": 9, "peers": ["b"]}, "b": {"slots": 7, "peers": ["a"]}}
             """)

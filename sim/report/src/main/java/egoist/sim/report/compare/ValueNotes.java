@@ -142,7 +142,11 @@ record ValueNotes(ComparisonResult result) {
         String advice = converges
                 ? "more 'game.epochs' show whether they stop later"
                 : name.startsWith("propagation-p")
-                        ? "a time at :median-source overlooks a few such messages, and propagation-reached gives the share that is reached"
+                        ? "propagation-reached gives the share that is reached"
+                                + (name.contains(":")
+                                        ? ""
+                                        : ", and " + result.outcome().name()
+                                                + ":median-source the time from a typical source")
                         : "";
         boolean always = result.entries()
                 .filter(applies)
@@ -228,7 +232,7 @@ record ValueNotes(ComparisonResult result) {
                             applies,
                             "the run ended before the recovery, so the true time is longer with ",
                             "")
-                    .map(note -> note.advising("a longer 'duration' shows whether the overlay heals at all"));
+                    .map(note -> note.advising("if the fault ends or can be repaired, a longer 'duration' shows when"));
         }
         Remedy remedy = result.entries()
                 .filter(applies)
