@@ -35,7 +35,8 @@ public record RolloutReport(
         OWN_SETTINGS(
                 "keep their own settings",
                 "Such a member follows once its operator removes that setting; 'egoist node config show --origin' there"
-                        + " shows where it is. A policy that needs a full view is not followed with a partial one. A node that a Java program has started never follows."),
+                        + " shows where it is. A policy that needs a full view is not followed with a partial one."
+                        + " A node that a Java program has started never follows."),
         FAILED("cannot run it", "'egoist node status' on such a member gives the reason."),
         WAITING("not switched yet", "'egoist node deploy --check' shows this report again."),
         CUT_OFF("out of reach since it was signed", "Unless they have failed, it has cut them off."),

@@ -70,6 +70,11 @@ public interface PolicyHooks extends WiringPolicy {
         return policy instanceof PolicyHooks hooks ? hooks.withWeightedSources() : policy;
     }
 
+    /** Returns this policy for links over which data flows only to the peer that chose them. Wrappers do not pass it on. */
+    default WiringPolicy pulling() {
+        return this;
+    }
+
     /**
      * Returns the same links as {@link #choose}, possibly faster, for a joining peer that has no links in either
      * direction.

@@ -64,7 +64,8 @@ public record CardanoChurn(double churn, int blocks, boolean weighted, LinkUse l
         return new CardanoChurn(churn, blocks, true, linkUse);
     }
 
-    /** Returns this policy for pull links, as the original has them. */
+    /** The original has such links. */
+    @Override
     public CardanoChurn pulling() {
         return new CardanoChurn(churn, blocks, weighted, LinkUse.ONE_WAY);
     }

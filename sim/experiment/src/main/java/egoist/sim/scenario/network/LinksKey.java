@@ -3,8 +3,8 @@ package egoist.sim.scenario.network;
 import egoist.config.Key;
 import egoist.config.Section;
 import egoist.protocol.parameter.Parameter;
+import egoist.protocol.policy.PolicyHooks;
 import egoist.protocol.policy.WiringPolicy;
-import egoist.protocol.policy.published.CardanoChurn;
 import egoist.protocol.policy.runtime.PolicyDecorator;
 import egoist.sim.policy.LinksFromFile;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class LinksKey {
     public static WiringPolicy adapted(WiringPolicy policy, Section scenario) {
         return scenario.parameters().choice(KEY).equals(PULL)
                 ? PolicyDecorator.mapInner(
-                        policy, inner -> inner instanceof CardanoChurn cardano ? cardano.pulling() : inner)
+                        policy, inner -> inner instanceof PolicyHooks hooks ? hooks.pulling() : inner)
                 : policy;
     }
 
