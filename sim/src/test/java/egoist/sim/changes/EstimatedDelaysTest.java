@@ -1,5 +1,6 @@
 package egoist.sim.changes;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -51,7 +52,8 @@ class EstimatedDelaysTest {
         }
         for (String file : List.of("ranking.csv", "runs.csv", "summary.csv", "changes.csv")) {
             List<String> rows = Files.readAllLines(Path.of(out, file));
-            assertTrue(rows.get(0).endsWith(",estimated_percent") && rows.get(1).endsWith(",25"), file + rows);
+            int column = List.of(rows.get(0).split(",", -1)).indexOf("estimated_percent");
+            assertEquals("25", rows.get(1).split(",", -1)[column], file + rows);
         }
         List<Figure> charts = Figures.ofAllPoints(ResultFolder.open(Path.of(out)), RankedSeries.NONE);
         assertFalse(charts.isEmpty());

@@ -168,6 +168,8 @@ public enum ResultFile {
         String axesAfter = named(fileName).map(file -> file.axesAfter).orElse("");
         if (fileName.equals("summary.csv")) {
             axesAfter = ResultColumn.BITS.intervalColumn();
+        } else if (fileName.equals("ranking.csv") && header.contains("relative_ci95")) {
+            axesAfter = "relative_ci95";
         } else if (fileName.endsWith(".gz")) {
             axesAfter = "seed";
         }

@@ -145,12 +145,12 @@ class DeclaredPoliciesTest {
     }
 
     @Test
-    void aLargeGameGivesADeclaredPolicyOnlyAFewMembers() throws IOException {
+    void aLargeGameGivesADeclaredPolicyOnlyAFewCandidates() throws IOException {
         runs.write(
                 "p.py",
                 "reads = {'nearest': 1, 'firsts': 20}\n"
-                        + RANDOM.replace("    return", "    assert len(problem.members) < 12\n    return"));
-        runs.run(Kind.LARGE_GAME, "p.py", "peers=60").expect(0);
+                        + RANDOM.replace("    return", "    assert len(problem.candidates) < 12\n    return"));
+        runs.run(Kind.LARGE_GAME, "p.py", "peers=201").expect(0);
     }
 
     @ParameterizedTest

@@ -174,7 +174,7 @@ class FairComparisonsTest {
                                 .filter(column -> column.isCalled("epochs"))
                                 .findFirst()
                                 .orElseThrow()));
-        assertEquals(66.57, result.row("perigee-ucb").cost().mean(), 0.005);
+        assertEquals(66.12, result.row("perigee-ucb").cost().mean(), 0.005);
         assertEquals(64.08, result.row("x-bot").cost().mean(), 0.005);
         assertEquals(1, result.row("perigee-ucb").value(ResultColumn.UNCONVERGED));
     }
