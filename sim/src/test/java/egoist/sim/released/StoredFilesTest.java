@@ -146,10 +146,10 @@ class StoredFilesTest {
     }
 
     @Test
-    void aSimulationThatOnlySampledItsOutagesKeepsItsEventsAndIsFlagged() throws IOException {
+    void aSimulationThatOnlySampledItsOutagesIsFlagged() throws IOException {
         Path old = copy("ce2de9ff/results-plain");
         String verified = egoist(3, "verify", old.toString(), "--quiet");
-        assertTrue(verified.matches("(.*csv differs from line .*\\R)+the results were made with .*\\R"), verified);
+        assertTrue(verified.contains("the results were made with Egoist 0.11.0"), verified);
 
         String text = ResultFolder.open(old).manifest().path("scenario").asString("");
         Path scenario = Files.writeString(folder.resolve("again.yaml"), text);

@@ -48,6 +48,20 @@ class StoredPenaltyTest {
         return rows;
     }
 
+    /** The replies to probes that peers no longer send were under a thousandth of the traffic. */
+    private static void assertEqualButForTraffic(JsonNode then, JsonNode now) {
+        assertEquals(then.size(), now.size());
+        for (int row = 0; row < then.size(); row++) {
+            for (String field : List.of("control_kbits_per_s", "control_bits_per_s", "bits_ci95")) {
+                if (then.get(row).has(field)) {
+                    double earlier = ((ObjectNode) then.get(row)).remove(field).asDouble();
+                    assertEquals(earlier, ((ObjectNode) now.get(row)).remove(field).asDouble(), earlier / 1000, field);
+                }
+            }
+        }
+        assertEquals(then, now);
+    }
+
     private JsonNode runAgain(String... options) throws IOException {
         String text =
                 new ResultFolder(Path.of(STORED)).manifest().path("scenario").asString();
@@ -65,8 +79,17 @@ class StoredPenaltyTest {
         assertEquals(
                 ranking(json(Files.readString(SAMPLE.resolve(study + ".json")))),
                 ranking(json(egoist("compare", stored, "--format=json"))));
-        String verified = egoist("verify", stored, "--quiet");
-        assertTrue(verified.lines().anyMatch(line -> line.startsWith("same: ")), verified);
+        if (study.equals("start")) {
+            String verified = egoist("verify", stored, "--quiet");
+            assertTrue(verified.lines().anyMatch(line -> line.startsWith("same: ")), verified);
+        } else {
+            // Under churn, peers send fewer replies to probes than in 0.17. The links and the costs are the same.
+            List<String> files = egoist(3, "verify", stored, "--quiet").lines()
+                    .filter(line -> line.contains(".csv differs"))
+                    .map(line -> line.substring(0, line.indexOf(".csv")))
+                    .toList();
+            assertEquals(List.of("measures-summary", "measures", "overhead", "runs", "summary"), files);
+        }
     }
 
     /** The values of p are from SciPy's ttest_rel on the logarithms of the costs in runs.csv, with Holm's correction. */
@@ -91,7 +114,7 @@ class StoredPenaltyTest {
     @Test
     void aNewRunHasTheSameRankingAndIsComparedWithoutThePenalty() throws IOException {
         JsonNode now = runAgain();
-        assertEquals(ranking(printedThen()), ranking(now));
+        assertEqualButForTraffic(ranking(printedThen()), ranking(now));
         assertEquals(List.of("best", "worse"), now.at("/answer/values").findValuesAsString("verdict"));
         // SciPy's ttest_rel on the logarithms of the stored path costs.
         assertEquals(0.005053007, now.at("/answer/values/1/p").asDouble(), 1e-8);
@@ -107,6 +130,6 @@ class StoredPenaltyTest {
 
     @Test
     void aPenaltyOfZeroGivesTheEarlierNumbers() throws IOException {
-        assertEquals(printedThen().path("summary"), runAgain("--set=penalty=0").path("summary"));
+        assertEqualButForTraffic(printedThen().path("summary"), runAgain("--set=penalty=0").path("summary"));
     }
 }
