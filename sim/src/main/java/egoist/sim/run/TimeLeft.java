@@ -151,7 +151,7 @@ final class TimeLeft {
         int epochs = TimeEstimate.epochs(grid, simulation);
         DoubleUnaryOperator work = played -> TimeEstimate.gameWork(grid, simulation, played);
         double share = game.even() ? game.share() : game.share(epochs, work, TimeEstimate.grows(grid, simulation));
-        afterPreparation(simulation, () -> share * (1 - TimeEstimate.messageShare(grid, simulation)), now);
+        afterPreparation(simulation, () -> share * (1 - TimeEstimate.shareAfterTurns(grid, simulation)), now);
     }
 
     /** Records the share of the duration for which messages have been simulated on the final links of mode game. */

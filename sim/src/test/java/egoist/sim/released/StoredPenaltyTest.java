@@ -55,7 +55,8 @@ class StoredPenaltyTest {
             for (String field : List.of("control_kbits_per_s", "control_bits_per_s", "bits_ci95")) {
                 if (then.get(row).has(field)) {
                     double earlier = ((ObjectNode) then.get(row)).remove(field).asDouble();
-                    assertEquals(earlier, ((ObjectNode) now.get(row)).remove(field).asDouble(), earlier / 1000, field);
+                    assertEquals(
+                            earlier, ((ObjectNode) now.get(row)).remove(field).asDouble(), earlier / 1000, field);
                 }
             }
         }
@@ -84,7 +85,8 @@ class StoredPenaltyTest {
             assertTrue(verified.lines().anyMatch(line -> line.startsWith("same: ")), verified);
         } else {
             // Under churn, peers send fewer replies to probes than in 0.17. The links and the costs are the same.
-            List<String> files = egoist(3, "verify", stored, "--quiet").lines()
+            List<String> files = egoist(3, "verify", stored, "--quiet")
+                    .lines()
                     .filter(line -> line.contains(".csv differs"))
                     .map(line -> line.substring(0, line.indexOf(".csv")))
                     .toList();
@@ -130,6 +132,7 @@ class StoredPenaltyTest {
 
     @Test
     void aPenaltyOfZeroGivesTheEarlierNumbers() throws IOException {
-        assertEqualButForTraffic(printedThen().path("summary"), runAgain("--set=penalty=0").path("summary"));
+        assertEqualButForTraffic(
+                printedThen().path("summary"), runAgain("--set=penalty=0").path("summary"));
     }
 }

@@ -257,6 +257,16 @@ final class LargeGameModel {
         return BATCH_SHARE * peers * (1 + exact * (logs ? 3 : 1)) + (double) (epochs - exact) * ESTIMATE_SEARCHES;
     }
 
+    /** Returns the time of the exact measurements that follow the last turn. */
+    double finalSeconds() {
+        return game.large(peers) ? 0 : 2 * BATCH_SHARE * peers * peers * searchSeconds();
+    }
+
+    /** Returns the time of a single search for each peer. */
+    private double searchSeconds() {
+        return SEARCH_SECONDS * (links + SEARCH_PEER_LINKS);
+    }
+
     double seconds() {
         int epochs = epochs(game, parts);
         double searches = measuringSearches(epochs) + (double) epochs * blocks();
@@ -268,7 +278,7 @@ final class LargeGameModel {
         for (Part part : before) {
             work += part.share * turnSeconds(part, epochs(game.ofPredecessor(), before));
         }
-        double perPeer = PEER_SECONDS + slowdown() * (searches * SEARCH_SECONDS * (links + SEARCH_PEER_LINKS) + work);
+        double perPeer = PEER_SECONDS + slowdown() * (searches * searchSeconds() + work);
         return START_SECONDS * Math.min(1, peers / PEERS) + peers * perPeer;
     }
 

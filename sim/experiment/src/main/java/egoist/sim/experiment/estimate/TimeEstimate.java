@@ -146,6 +146,12 @@ public record TimeEstimate(double seconds, int known, long cores) {
         return MessageModel.seconds(grid, simulation) / model(grid, simulation);
     }
 
+    /** Returns the share of a game's estimated time that follows the last turn: its final measurements and its messages. */
+    public static double shareAfterTurns(Grid grid, Simulation simulation) {
+        LargeGameModel large = LargeGameModel.ofTime(grid, simulation);
+        return messageShare(grid, simulation) + (large == null ? 0 : large.finalSeconds() / model(grid, simulation));
+    }
+
     /** Returns the share of a simulation's work that is done at a simulated time. */
     public static double shareUntil(Grid grid, Simulation simulation, long micros) {
         long duration = grid.scenario(simulation).timing().durationMicros();
