@@ -152,6 +152,9 @@
             </goals>
             <configuration>
               <finalName>egoist-node</finalName>
+              <extraJars>
+                <extraJar>${project.build.directory}/logging/${project.build.finalName}-logging.jar</extraJar>
+              </extraJars>
               <artifactSet>
                 <excludes>
                   <exclude>org.apache.commons:commons-lang3</exclude><!-- the edit distance does without it -->
@@ -223,10 +226,6 @@
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                   </manifestEntries>
                 </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
-                  <resource>logback.xml</resource>
-                  <file>${project.basedir}/src/main/resources/logback.xml</file>
-                </transformer>
               </transformers>
             </configuration>
           </execution>
@@ -271,6 +270,23 @@
             <exclude>logback.xml</exclude><!-- only for the command; it would configure a program that embeds a node -->
           </excludes>
         </configuration>
+        <executions>
+          <execution><!-- That file reaches the command's jar through a jar of its own, which gives it a reproducible time. -->
+            <id>logging</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>logging</classifier>
+              <outputDirectory>${project.build.directory}/logging</outputDirectory>
+              <includes>
+                <include>logback.xml</include>
+              </includes>
+              <excludes combine.self="override"/>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
