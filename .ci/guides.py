@@ -244,7 +244,8 @@ def readme(reader: Reader, text: str) -> None:
     build, benchmark, original, paper = BLOCK.findall(core)[0][2].splitlines()
     require(build == "./mvnw -DskipTests package", f"the benchmark needs another build than CI has made: {build}")
     require("us/op" in reader.run("server", benchmark), "the benchmark measures nothing")
-    require("best-response-one-swap" in reader.run("server", original), "the original client's algorithm does not run")
+    fewer = original + " --set peers=300"  # the whole study takes minutes
+    require("best-response-one-swap" in reader.run("server", fewer), "the original client's algorithm does not run")
     wins = re.search(r"(?m)^best-response( +\S+\*){7}", reader.run("server", paper))
     require(wins is not None, "the paper's result does not repeat")
 
