@@ -19,7 +19,7 @@ import java.util.BitSet;
  * <p>The file has a Bloom filter for each {@link OutdatedRows.Kind}, in that order. With 1,000 names in a filter, one
  * other row in 80,000 seems to be named too. A file system that copies on write can only shorten the file when it is
  * full, so a missing filter names all rows of its kind. The first filter is never removed, because sessions hold
- * durable messages.
+ * durable messages. Version 1 of this format is that of commit 4ff98151.
  */
 final class OutdatedFile {
     private static final int FILTER_BYTES = 16 << 10;
