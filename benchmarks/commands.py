@@ -15,7 +15,6 @@ import os
 import random
 import resource
 import shutil
-import signal
 import statistics
 import subprocess
 import sys
@@ -31,12 +30,12 @@ ONE_THREAD = ["-j", "1", "-q", "--out", RESULTS]
 START_OF_2026 = 1_767_225_600
 ARCHIVE_WAIT_S = 300
 CYCLON = Path(__file__).resolve().parent / "cyclon"
-PERIGEE_SCRIPT = Path(__file__).resolve().parent.parent / "scenarios/examples/policies/perigee_subset.py"
+SCRIPT = Path(__file__).resolve().parent.parent / "scenarios/examples/policies/scramble.py"
 SCORING = ["scramble", "perigee-vanilla", "perigee-subset", "perigee-ucb", "gossipsub", "cardano"]
 POLICIES = [
     *["k-random", "k-closest", "bitcoin", "close-random", "t-man", "x-bot", "chord", "kademlia", "mercury"],
     *SCORING,
-    PERIGEE_SCRIPT.name,
+    SCRIPT.name,
     *["bounded-best-response", "sampled-best-response", "topology-biased-best-response", "best-response-one-swap", "best-response"],
 ]
 SIZES = [1000, 4000]
@@ -119,7 +118,7 @@ def three_epochs(**keys: object) -> Callable[[Inputs], list[str]]:
 
 def ten_epochs(policy: str, peers: int, k: int, inputs: Inputs) -> list[str]:
     """One policy on a network of routers, which no shortcut of the simulator was tuned to."""
-    entry = str(PERIGEE_SCRIPT) if policy == PERIGEE_SCRIPT.name else policy
+    entry = str(SCRIPT) if policy == SCRIPT.name else policy
     keys = {"peers": peers, "k": k, "policies": [entry], "network": {"latency": "transit-stub"}, "game": {"epochs": 10}}
     return [*run(keys, inputs), "--allow-programs"]
 
@@ -210,7 +209,8 @@ def measure(command: Sequence[str], folder: Path, cap_s: int) -> Usage:
     process.returncode = os.waitstatus_to_exitcode(status)
     cpu_s = used.ru_utime + used.ru_stime
     # A process that runs out of memory is killed too, but before its time is used up.
-    capped = -process.returncode in (signal.SIGKILL, signal.SIGXCPU) and cpu_s > 0.8 * cap_s
+    # If a script of a policy is killed at the cap, Egoist itself ends with an error.
+    capped = process.returncode != 0 and cpu_s > 0.8 * cap_s
     if process.returncode != 0 and not capped:
         sys.exit(f"{' '.join(command)} ended with code {process.returncode}:\n{log.read_text()}")
     peak_bytes = used.ru_maxrss * (1 if sys.platform == "darwin" else 1024)
