@@ -70,9 +70,13 @@ public interface PolicyHooks extends WiringPolicy {
         return policy instanceof PolicyHooks hooks ? hooks.withWeightedSources() : policy;
     }
 
-    /** Returns this policy for links over which data flows only to the peer that chose them. Wrappers do not pass it on. */
+    /** Returns this policy for links over which data flows only to the peer that chose them. */
     default WiringPolicy pulling() {
         return this;
+    }
+
+    static WiringPolicy pulling(WiringPolicy policy) {
+        return policy instanceof PolicyHooks hooks ? hooks.pulling() : policy;
     }
 
     /**

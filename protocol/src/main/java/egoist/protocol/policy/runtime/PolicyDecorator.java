@@ -200,6 +200,11 @@ public interface PolicyDecorator extends PolicyHooks, PolicyHints, Decision.Make
     }
 
     @Override
+    default WiringPolicy pulling() {
+        return rewrapped(PolicyHooks.pulling(policy()));
+    }
+
+    @Override
     default WiringPolicy forPeer(int peer) {
         return rewrapped(PolicyHooks.forPeer(policy(), peer));
     }

@@ -31,10 +31,7 @@ public final class LinksKey {
 
     /** Returns the variant of a policy for the scenario's links, if it has one. */
     public static WiringPolicy adapted(WiringPolicy policy, Section scenario) {
-        return scenario.parameters().choice(KEY).equals(PULL)
-                ? PolicyDecorator.mapInner(
-                        policy, inner -> inner instanceof PolicyHooks hooks ? hooks.pulling() : inner)
-                : policy;
+        return scenario.parameters().choice(KEY).equals(PULL) ? PolicyHooks.pulling(policy) : policy;
     }
 
     /** Returns whether a policy cannot choose pull links. A two-way link in a file is simply chosen by both ends. */
