@@ -102,8 +102,13 @@ final class PackedVectors {
     }
 
     private static long entry(PackedVector named, int i) {
-        long distance = i == 0 ? named.toRoot() : (long) Byte.toUnsignedInt(named.steps()[i]) * named.step();
-        return (named.landmarks()[i] & ~MAX_DISTANCE) | Math.min(MAX_DISTANCE, distance);
+        return (named.landmarks()[i] & ~MAX_DISTANCE) | distance(named, i);
+    }
+
+    /** Returns the distance to the landmark at a position. */
+    static long distance(PackedVector packed, int i) {
+        long distance = i == 0 ? packed.toRoot() : (long) Byte.toUnsignedInt(packed.steps()[i]) * packed.step();
+        return Math.min(MAX_DISTANCE, distance);
     }
 
     /**

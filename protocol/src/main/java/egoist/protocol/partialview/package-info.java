@@ -31,7 +31,8 @@
  *
  * <p>With the setting {@code upkeep: none}, a policy runs without this protocol underneath it. {@code BarePeer} and
  * {@code Contacts} then replace all the classes above. The simulator creates either kind of peer through
- * {@code PartialViews}, and runs {@code Roster} as their bootstrap server.
+ * {@code PartialViews}, and runs {@code Roster} as their bootstrap server. It turns a peer into a liar with
+ * {@code FalseDistances}.
  *
  * <p>A simulation holds up to a million of these peers, so each keeps its state in few objects and in arrays of
  * primitives.

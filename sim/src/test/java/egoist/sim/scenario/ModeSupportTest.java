@@ -72,6 +72,8 @@ class ModeSupportTest {
         `churn`            | churn=exponential
         `churn`            | groups.g={count: 1, churn: exponential}
         `misbehaviour`     | misbehaviour={share: 0.1, cost-factor: 2}
+        misbehaviour.hide  | misbehaviour={share: 0.1, hide: 1}
+        `misbehaviour`     | misbehaviour={share: 0.1, relay: false}
         `displace`         | misbehaviour={share: 0.1, deny: 1}
         misbehaviour.audit | misbehaviour={share: 0.1, hide: 1, audit: far-end}
         policies other     | policies=close-random

@@ -1,5 +1,6 @@
 package egoist.sim.engine;
 
+import egoist.protocol.StateMachine;
 import egoist.protocol.fullview.Peer;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.DatabaseSync;
@@ -7,6 +8,7 @@ import egoist.protocol.message.Limits;
 import egoist.protocol.message.Message;
 import egoist.protocol.metric.Coordinate;
 import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.partialview.FalseDistances;
 import egoist.sim.group.Claims;
 import egoist.sim.harness.LocalIds;
 import java.util.Arrays;
@@ -18,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Turns a simulated peer into a cheating peer by changing the messages that it sends. The peer itself runs the normal
  * protocol with true link costs. This filter then falsifies the peer's own link-state announcements, for example by
  * raising the announced costs. If the peer is meant to refuse relaying, the filter also drops the announcements that
- * the peer forwards for others. {@link Claims} defines how each peer cheats.
+ * the peer forwards for others. A peer with a partial view announces no links, and reports {@link FalseDistances}
+ * instead. {@link Claims} defines how each peer cheats.
  */
 final class MisbehaviourFilter {
     private final Claims claims;
@@ -55,7 +58,10 @@ final class MisbehaviourFilter {
 
     /** Returns the message to send in place of {@code message}, or null to send nothing. */
     @Nullable
-    Message apply(Message message, Peer peer) {
+    Message apply(Message message, @Nullable StateMachine sender) {
+        if (!(sender instanceof Peer peer)) {
+            return claims.distorts(id) ? new FalseDistances(cost -> claims.farEnd(id, cost)).in(message) : message;
+        }
         if (message instanceof Announcement announcement) {
             return apply(announcement, peer);
         }

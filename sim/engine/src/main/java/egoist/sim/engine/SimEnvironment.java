@@ -5,7 +5,6 @@ import egoist.protocol.ForeseenPings;
 import egoist.protocol.OverlayPeer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.Timer;
-import egoist.protocol.fullview.Peer;
 import egoist.protocol.message.Message;
 import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.Wiring;
@@ -32,7 +31,7 @@ final class SimEnvironment implements Environment {
     private final int id;
     /** The source of this peer's clock drift; null if its clock never drifts. */
     private final @Nullable SimulatedNetwork clock;
-    /** Falsifies the peer's announcements; null if the peer is honest. */
+    /** Falsifies the peer's messages; null if the peer is honest. */
     private final @Nullable MisbehaviourFilter filter;
     /** The running instance of the peer, which is created anew at each join; null while the peer is offline. */
     private @Nullable OverlayPeer peer;
@@ -92,7 +91,7 @@ final class SimEnvironment implements Environment {
 
     @Override
     public void send(int to, Message message) {
-        Message outgoing = filter != null && peer instanceof Peer full ? filter.apply(message, full) : message;
+        Message outgoing = filter == null ? message : filter.apply(message, peer);
         if (outgoing != null) {
             simulator.send(id, to, outgoing);
         }

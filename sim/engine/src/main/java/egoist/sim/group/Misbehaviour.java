@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * cheat.
  *
  * @param share fraction of the peers that misbehave, from 0 to 1
- * @param costFactor factor by which they multiply the announced costs of their own links
+ * @param costFactor factor by which they multiply the announced costs of their own links, or the distances that they report
  * @param hidden fraction of their own links that they do not announce
  * @param denied fraction of their in-links whose existence they deny
  * @param displacedMillis distance between their true and their announced network coordinates
@@ -44,7 +44,8 @@ public record Misbehaviour(
                     1.0,
                     1e-3,
                     1e3,
-                    "factor by which misbehaving peers multiply the announced costs of their links"),
+                    "factor by which misbehaving peers multiply the announced costs of their links, or with partial views"
+                            + " the distances that they report"),
             Parameter.number("hide", 0.0, 0, 1, "share of its links that a misbehaving peer does not announce"),
             Parameter.number(
                     "deny", 0.0, 0, 1, "share of its in-links that a misbehaving peer denies; not in mode game"),

@@ -1,7 +1,7 @@
 package egoist.sim.harness;
 
 import egoist.protocol.PeerConfig;
-import egoist.protocol.fullview.Peer;
+import egoist.protocol.StateMachine;
 import egoist.protocol.message.Message;
 import egoist.sim.churn.ChurnEvent;
 import java.util.List;
@@ -23,7 +23,7 @@ public interface RunConditions {
     interface Filter {
         /** Returns the message to send in place of {@code message}, or null to send nothing. */
         @Nullable
-        Message apply(Message message, Peer peer);
+        Message apply(Message message, StateMachine peer);
     }
 
     /** Returns a peer's configuration, with the settings of its group. */
@@ -35,7 +35,7 @@ public interface RunConditions {
     /** Returns the first joins and the churn, in chronological order. */
     List<ChurnEvent> events();
 
-    /** Returns a new filter for a peer that numbers the others by {@link LocalIds}. */
+    /** Returns a new filter for a peer. One with a full view must number the others by {@link LocalIds}. */
     Filter filter(int id);
 
     /** Returns whether the links that a peer opens carry traffic in both directions. */

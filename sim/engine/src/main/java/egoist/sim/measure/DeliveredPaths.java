@@ -9,26 +9,21 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * Finds the costs of the best paths in an overlay in which some peers refuse to forward traffic. A sender does not know
- * which peers refuse. If its best path to a target passes through a refusing peer, the target therefore counts as
- * unreachable, as in {@link OverlayCosts#routed}.
+ * Finds the costs of the best paths in an overlay in which some peers refuse to forward traffic.
+ * {@link SilentPeers} says whether the traffic finds a way around them.
  */
 final class DeliveredPaths {
     private DeliveredPaths() {}
 
-    /**
-     * Passes the paths of each source to a reader, in any order.
-     *
-     * @param silent the peers that forward nothing; they may be sources and targets
-     */
+    /** Passes the paths of each source to a reader, in any order. */
     static void search(
             Overlay overlay,
             PathAlgebra algebra,
             int mostRelays,
-            BitSet silent,
+            SilentPeers silent,
             int[] sources,
             MultiSourcePaths.Reader reader) {
-        if (silent.isEmpty() && mostRelays == WiringPolicy.ANY_RELAYS) {
+        if (silent.peers().isEmpty() && mostRelays == WiringPolicy.ANY_RELAYS) {
             MultiSourcePaths.search(overlay, algebra, sources, ShortestPaths.NOBODY, reader);
             return;
         }
@@ -47,29 +42,47 @@ final class DeliveredPaths {
         return sources;
     }
 
-    private static SampledCosts.Paths of(Overlay overlay, PathAlgebra algebra, int mostRelays, BitSet silent) {
-        if (silent.isEmpty()) {
+    static SampledCosts.Paths of(Overlay overlay, PathAlgebra algebra, int mostRelays, SilentPeers silent) {
+        if (silent.peers().isEmpty()) {
             return SampledCosts.shortest(overlay, algebra, mostRelays);
+        }
+        if (silent.bypassed()) {
+            return avoiding(overlay, algebra, mostRelays, silent.peers());
         }
         if (mostRelays == WiringPolicy.ANY_RELAYS) {
             RoutedPaths routed = new RoutedPaths();
-            return (source, costs) -> routed.from(overlay, overlay, algebra, source, silent, costs);
+            return (source, costs) -> routed.from(overlay, overlay, algebra, source, silent.peers(), costs);
         }
+        return routedWithinLimit(overlay, algebra, mostRelays, silent.peers());
+    }
+
+    /** Returns a search for the best paths that avoid silent relays. */
+    private static SampledCosts.Paths avoiding(Overlay overlay, PathAlgebra algebra, int mostRelays, BitSet silent) {
         ShortestPaths search = ShortestPaths.over(mostRelays);
-        return (source, costs) -> deliveredWithinLimit(search, overlay, algebra, source, silent, costs);
+        Overlay carrying = overlay.copy();
+        silent.stream().forEach(carrying::clear);
+        return (source, costs) -> {
+            OverlayCosts.copyLinks(overlay, carrying, source);
+            search.from(carrying, algebra, source, ShortestPaths.NOBODY, costs);
+            if (silent.get(source)) {
+                carrying.clear(source);
+            }
+        };
     }
 
     /**
-     * Writes the costs of the best paths that avoid silent relays, and marks a target as unreachable if a path through
-     * such a relay is better. {@link RoutedPaths} cannot do this because it has no limit on the number of relays.
+     * Returns a search that marks a target as unreachable if a path through a silent relay is better than all others.
+     * {@link RoutedPaths} cannot do this because it has no limit on the number of relays.
      */
-    private static void deliveredWithinLimit(
-            ShortestPaths search, Overlay overlay, PathAlgebra algebra, int source, BitSet silent, long[] lengths) {
-        long[] best = new long[lengths.length];
-        search.from(overlay, algebra, source, ShortestPaths.NOBODY, best);
-        Overlay carrying = overlay.copy();
-        silent.stream().filter(peer -> peer != source).forEach(carrying::clear);
-        search.from(carrying, algebra, source, ShortestPaths.NOBODY, lengths);
-        Arrays.setAll(lengths, target -> lengths[target] == best[target] ? best[target] : algebra.unreachable());
+    private static SampledCosts.Paths routedWithinLimit(
+            Overlay overlay, PathAlgebra algebra, int mostRelays, BitSet silent) {
+        SampledCosts.Paths any = SampledCosts.shortest(overlay, algebra, mostRelays);
+        SampledCosts.Paths avoiding = avoiding(overlay, algebra, mostRelays, silent);
+        long[] best = new long[overlay.peers()];
+        return (source, costs) -> {
+            any.from(source, best);
+            avoiding.from(source, costs);
+            Arrays.setAll(costs, target -> costs[target] == best[target] ? best[target] : algebra.unreachable());
+        };
     }
 }

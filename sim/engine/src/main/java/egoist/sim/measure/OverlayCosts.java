@@ -109,7 +109,7 @@ public record OverlayCosts(
             }
         } else {
             SourceSums[] sums = new SourceSums[members.length];
-            DeliveredPaths.search(overlay, algebra, mostRelays, new BitSet(), members, (i, costs) -> {
+            DeliveredPaths.search(overlay, algebra, mostRelays, SilentPeers.none(), members, (i, costs) -> {
                 sums[i] = tally.sums(i, weights == null ? null : weights[members[i]], costs);
                 reader.from(members[i], costs);
             });

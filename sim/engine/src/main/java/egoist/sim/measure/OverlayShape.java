@@ -4,7 +4,6 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import java.nio.DoubleBuffer;
 import java.util.Arrays;
-import java.util.BitSet;
 import org.apache.commons.math3.util.KthSelector;
 
 /**
@@ -39,14 +38,9 @@ public record OverlayShape(
     private static final int MIN_SOURCES = 32;
     private static final double LEVEL = 0.95;
 
-    /**
-     * Measures an overlay in which some peers refuse to relay. Sources do not know which peers these are, so a pair
-     * whose best path leads through one of them has no path, as in {@link OverlayCosts#routed}.
-     *
-     * @param silent the peers that forward nothing; they may be sources and targets
-     */
+    /** Measures an overlay in which some peers may refuse to relay. */
     public static OverlayShape of(
-            Overlay overlay, int[] members, CostTable direct, long atMicros, int mostRelays, BitSet silent) {
+            Overlay overlay, int[] members, CostTable direct, long atMicros, int mostRelays, SilentPeers silent) {
         return of(overlay, members, direct.algebra(), paths(overlay, members, direct, atMicros, mostRelays, silent));
     }
 
@@ -80,7 +74,7 @@ public record OverlayShape(
     record Paths(double[] costs, double[] stretches, double[] worst) {}
 
     private static Paths paths(
-            Overlay overlay, int[] members, CostTable direct, long atMicros, int mostRelays, BitSet silent) {
+            Overlay overlay, int[] members, CostTable direct, long atMicros, int mostRelays, SilentPeers silent) {
         PathAlgebra algebra = direct.algebra();
         int sources = Math.min(members.length, Math.max(MIN_SOURCES, PATHS / Math.max(1, members.length)));
         int[] spaced = DeliveredPaths.spaced(members, sources);

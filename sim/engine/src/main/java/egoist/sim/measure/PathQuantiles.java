@@ -3,7 +3,6 @@ package egoist.sim.measure;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import java.util.Arrays;
-import java.util.BitSet;
 
 /**
  * Computes quantiles of the costs of the best paths between the peers of an overlay. Peers without any incoming or
@@ -37,16 +36,11 @@ public final class PathQuantiles {
      * @param mostRelays the maximum number of intermediate peers on a path
      */
     public static long[] of(Overlay overlay, PathAlgebra algebra, int mostRelays) {
-        return of(overlay, algebra, mostRelays, new BitSet());
+        return of(overlay, algebra, mostRelays, SilentPeers.none());
     }
 
-    /**
-     * Returns the quantiles when some peers refuse to relay. A pair whose best path leads through one of them has no
-     * path.
-     *
-     * @param silent the peers that forward nothing; they may be sources and targets
-     */
-    public static long[] of(Overlay overlay, PathAlgebra algebra, int mostRelays, BitSet silent) {
+    /** Returns the quantiles when some peers refuse to relay. */
+    public static long[] of(Overlay overlay, PathAlgebra algebra, int mostRelays, SilentPeers silent) {
         int[] members = members(overlay);
         if (members.length < 2) {
             return new long[0];

@@ -12,8 +12,8 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.Effort;
 import egoist.sim.measure.CostTable;
 import egoist.sim.measure.OverlayShape;
+import egoist.sim.measure.SilentPeers;
 import egoist.sim.random.SeedStreams;
-import java.util.BitSet;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -48,7 +48,7 @@ class LinkBudgetTest {
         for (int k : Effort.THOROUGH ? new int[] {2, 4, 6} : new int[] {4}) {
             GameResult result = play(policy, network, k);
             int[] members = IntStream.range(0, PEERS).toArray();
-            long links = OverlayShape.of(result.overlay(), members, network, 0, policy.mostRelays(), new BitSet())
+            long links = OverlayShape.of(result.overlay(), members, network, 0, policy.mostRelays(), SilentPeers.none())
                     .directedLinks();
             String which = entry.name() + ", k = " + k + ": " + links;
             assertTrue(links <= (long) k * PEERS, which);

@@ -50,7 +50,7 @@ class OverlayShapeTest {
             ring.add(peer, (peer + 1) % 4, 20);
         }
         OverlayShape shape =
-                OverlayShape.of(ring, new int[] {0, 1, 2, 3}, network(costs), 0, Integer.MAX_VALUE, new BitSet());
+                OverlayShape.of(ring, new int[] {0, 1, 2, 3}, network(costs), 0, Integer.MAX_VALUE, SilentPeers.none());
         assertEquals(4, shape.directedLinks());
         assertEquals(0.0, shape.inDegreeDeviation());
         assertEquals(1, shape.inDegreeLargest());
@@ -58,7 +58,7 @@ class OverlayShapeTest {
         assertEquals(60.0, shape.path95());
         assertEquals(2.0, shape.stretchMean());
         assertEquals(3.0, shape.stretch95());
-        OverlayShape direct = OverlayShape.of(ring, new int[] {0, 1, 2, 3}, network(costs), 0, 0, new BitSet());
+        OverlayShape direct = OverlayShape.of(ring, new int[] {0, 1, 2, 3}, network(costs), 0, 0, SilentPeers.none());
         assertEquals(1.0, direct.stretch95(), "without relays only the links themselves");
     }
 
@@ -71,7 +71,7 @@ class OverlayShapeTest {
             star.add(leaf, 0, 10);
         }
         OverlayShape shape =
-                OverlayShape.of(star, new int[] {0, 1, 2, 3}, network(costs), 0, Integer.MAX_VALUE, new BitSet());
+                OverlayShape.of(star, new int[] {0, 1, 2, 3}, network(costs), 0, Integer.MAX_VALUE, SilentPeers.none());
         assertEquals(3, shape.inDegreeLargest());
         assertEquals(Math.sqrt(0.75), shape.inDegreeDeviation(), 1e-12);
         assertTrue(shape.stretchMean() < 1, "20 ms by way of the hub instead of 50: " + shape.stretchMean());
@@ -90,12 +90,15 @@ class OverlayShapeTest {
         BitSet silent = new BitSet();
         silent.set(1);
         for (int relays : new int[] {1, Integer.MAX_VALUE}) {
-            OverlayShape shape = OverlayShape.of(mesh, all, network(costs), 0, relays, silent);
+            OverlayShape shape = OverlayShape.of(mesh, all, network(costs), 0, relays, new SilentPeers(silent, false));
             assertEquals(10.0, shape.pathMean(), "only the pairs with peer 1 remain");
             assertEquals(1.0, shape.stretchMean());
         }
         assertEquals(
-                50.0, OverlayShape.of(mesh, all, network(costs), 0, 0, silent).pathLongest(), "no relay is used");
+                50.0,
+                OverlayShape.of(mesh, all, network(costs), 0, 0, new SilentPeers(silent, false))
+                        .pathLongest(),
+                "no relay is used");
     }
 
     @Test
@@ -106,7 +109,7 @@ class OverlayShapeTest {
                 network(new int[][] {{-1, 5}, {5, -1}}),
                 0,
                 Integer.MAX_VALUE,
-                new BitSet());
+                SilentPeers.none());
         assertEquals(0, shape.directedLinks());
         assertTrue(Double.isNaN(shape.pathMean()) && Double.isNaN(shape.stretch95()));
     }

@@ -173,13 +173,18 @@ public final class Experiment implements SimulationRunner {
         R on(LiveSimulation peers) throws IOException;
     }
 
-    /** Prepares a simulation in mode {@code live} for work that measures nothing, and returns that work's result. */
-    public <R> R withLivePeers(Simulation simulation, @Nullable Journals journals, LiveWork<R> work)
+    /**
+     * Prepares a simulation in mode {@code live} for work that measures nothing, and returns that work's result.
+     *
+     * @param honest whether peers that the scenario makes cheat behave instead
+     */
+    public <R> R withLivePeers(Simulation simulation, boolean honest, @Nullable Journals journals, LiveWork<R> work)
             throws IOException {
         try (SimulationPrograms programs = new SimulationPrograms()) {
             Scenario scenario = prepared(simulation, programs);
-            Setting setting = SimulationSettings.of(scenario, simulation, networks.of(simulation), 1)
-                    .actual();
+            SimulationSettings settings = SimulationSettings.of(scenario, simulation, networks.of(simulation), 1);
+            boolean cheats = !settings.actual().options().claims().honest();
+            Setting setting = honest && cheats ? settings.honest() : settings.actual();
             return work.on(new LiveSimulation(scenario, setting, setting.conditions(), journals, false));
         } finally {
             networks.release(simulation);

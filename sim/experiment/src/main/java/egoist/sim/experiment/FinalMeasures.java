@@ -11,6 +11,7 @@ import egoist.sim.measure.MissingPaths;
 import egoist.sim.measure.OverlayShape;
 import egoist.sim.measure.PathQuantiles;
 import egoist.sim.measure.SampledCosts;
+import egoist.sim.measure.SilentPeers;
 import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -72,7 +73,10 @@ final class FinalMeasures {
         SimulationResult run = overlay.silent().isEmpty()
                 ? played
                 : played.withPathQuantiles(PathQuantiles.of(
-                        played.overlay(), overlay.routing().algebra(), played.mostRelays(), overlay.silent()));
+                        played.overlay(),
+                        overlay.routing().algebra(),
+                        played.mostRelays(),
+                        new SilentPeers(overlay.silent(), scenario.partialViews())));
         ApplicationContext end = SimulationBaselines.forApplications(overlay, scenario, run.simulation());
         if (end.groups().isEmpty()) {
             return run.with(ofApplications(scenario, end));

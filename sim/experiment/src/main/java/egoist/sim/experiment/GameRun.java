@@ -21,6 +21,7 @@ import egoist.sim.measure.OverlayShape;
 import egoist.sim.measure.PaperOverhead;
 import egoist.sim.measure.PathSample;
 import egoist.sim.measure.SampledCosts;
+import egoist.sim.measure.SilentPeers;
 import egoist.sim.measure.Sources;
 import egoist.sim.network.TrueCosts;
 import egoist.sim.policy.LinksFromFile;
@@ -128,7 +129,13 @@ final class GameRun {
         PathSample.Figures sampled = paths == null ? null : paths.finish(result.overlay(), all);
         OverlayShape shape = sampled != null
                 ? sampled.shape()
-                : OverlayShape.of(result.overlay(), all, shared.costs(metric), endMicros, relays, claims.silent());
+                : OverlayShape.of(
+                        result.overlay(),
+                        all,
+                        shared.costs(metric),
+                        endMicros,
+                        relays,
+                        new SilentPeers(claims.silent(), false));
         SimulationResult played = played(result);
         // A small game is nearly finished here, so it is worth keeping.
         BooleanSupplier abandoned = scenario.largeGame(simulation.peers()) ? stopped : () -> false;

@@ -21,6 +21,7 @@ import egoist.sim.measure.OverlayCosts;
 import egoist.sim.measure.OverlayShape;
 import egoist.sim.measure.RoutedPaths;
 import egoist.sim.measure.SampledCosts;
+import egoist.sim.measure.SilentPeers;
 import egoist.sim.policy.StartLinks;
 import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
@@ -58,13 +59,14 @@ final class Observations {
     private final long penalty;
     private final int mostRelays;
     private final long warmupMicros;
+    private final boolean partialViews;
     private final @Nullable RewiringLog log;
 
     /** When each real node has last joined. A simulator reports no joins, and knows their times itself. */
     private final Map<Integer, Long> liveJoins = new HashMap<>();
 
     private @Nullable Claims claims;
-    private BitSet silent = new BitSet();
+    private SilentPeers silent = SilentPeers.none();
     private ObservationState seen;
     private BooleanSupplier keepsRandomStart = () -> false;
     private Consumer<OverlayCosts> costSink = costs -> {};
@@ -105,6 +107,7 @@ final class Observations {
         this.weights = weights;
         this.penalty = penalty;
         this.warmupMicros = scenario.timing().warmupMicros();
+        this.partialViews = scenario.partialViews();
         this.log = log;
         this.seen = new ObservationState(
                 simulation.peers(),
@@ -198,7 +201,7 @@ final class Observations {
     /** Adds the measures of the final overlay's shape to a result. */
     SimulationResult withShape(SimulationResult run, int[] present, CostTable direct, long atMicros) {
         return sampled != null
-                ? sampled.addTo(run, present, atMicros)
+                ? sampled.addTo(run, present, atMicros, silent)
                 : run.with(FinalMeasures.measured(
                         OverlayShape.of(run.overlay(), present, direct, atMicros, mostRelays, silent)));
     }
@@ -211,7 +214,7 @@ final class Observations {
      */
     Observations among(Claims misbehaving, boolean active) {
         claims = misbehaving;
-        silent = active ? misbehaving.silent() : silent;
+        silent = active ? new SilentPeers(misbehaving.silent(), partialViews) : silent;
         return this;
     }
 
@@ -226,7 +229,17 @@ final class Observations {
 
     /** Returns whether samples and checks read {@link ObservedPeers#view}. */
     boolean readsViews() {
-        return seen.views != null || claims != null;
+        return seen.views != null || routesByViews();
+    }
+
+    /** Returns whether lies can mislead routes. Peers with partial views have no routes, so lies change only their links. */
+    boolean routesByViews() {
+        return claims != null && !partialViews;
+    }
+
+    /** Returns whether traffic takes the best path over all links. */
+    private boolean takesBestPaths() {
+        return !routesByViews() && silent.peers().isEmpty();
     }
 
     /** Counts an event of the overlay. */
@@ -253,11 +266,11 @@ final class Observations {
         if (!measured && !inSeries) {
             return;
         }
-        boolean anyPath = claims == null && mostRelays == WiringPolicy.ANY_RELAYS;
+        boolean anyPath = takesBestPaths() && mostRelays == WiringPolicy.ANY_RELAYS;
         int[] present = own.read(running, anyPath);
         if (inSeries) {
             BitSet counted = own.established(nowMicros, uptimes(nowMicros, running));
-            double share = own.share(counted, () -> paths(running, own.overlay(running)), anyPath, claims != null);
+            double share = own.share(counted, () -> paths(running, own.overlay(running)), anyPath, routesByViews());
             seen.outages.add(nowMicros, share, counted.cardinality());
             own.idleFaults(nowMicros).forEach(seen.outages.idleFaults::set);
         }
@@ -283,9 +296,11 @@ final class Observations {
         long check = seen.checks++;
         MissingPaths missing = seen.missing == null ? new MissingPaths(own.groups()) : seen.missing;
         seen.missing = missing;
-        if (!own.addAll(missing)) {
+        boolean counted = own.addAll(missing);
+        if (!counted || claims != null) {
             Overlay now = own.overlay(running);
-            OverlayCosts costs = own.addSome(missing, check, now, paths(running, now));
+            MissingPaths sums = counted ? new MissingPaths(own.groups()) : missing;
+            OverlayCosts costs = own.addSome(sums, check, now, paths(running, now));
             if (claims != null) {
                 seen.misled.add(costs, present, claims);
             }
@@ -337,31 +352,35 @@ final class Observations {
     }
 
     /**
-     * Returns a supplier of the sample's costs. With misbehaviour they are computed at once, because they depend on
-     * the peers' current views.
+     * Returns a supplier of the sample's costs. They are computed at once if they depend on the peers' current views.
      *
      * @param reader receives the best paths of each peer, if they are searched
      */
     private Supplier<OverlayCosts> costs(ObservedPeers running, Overlay now, int[] present, SampledCosts.Paths reader) {
         SampledPaths sources = sampled;
         if (sources != null) {
-            return () -> sources.costs(now, present);
+            return () -> sources.costs(now, present, silent);
         }
-        if (claims == null) {
+        if (takesBestPaths()) {
             return () -> OverlayCosts.of(now, metric.algebra(), present, weights, penalty, mostRelays, reader);
         }
+        if (!routesByViews()) {
+            SampledCosts all = new SampledCosts(present, metric.algebra(), weights, penalty, () -> 1, () -> false);
+            return () -> Objects.requireNonNull(all.of(now, () -> paths(running, now), present, (source, found) -> {}));
+        }
         OverlayCosts costs =
-                OverlayCosts.routed(running::view, now, metric.algebra(), present, silent, weights, penalty);
+                OverlayCosts.routed(running::view, now, metric.algebra(), present, silent.peers(), weights, penalty);
         return () -> costs;
     }
 
     /** Returns a search for the paths that a sample measures in the simulation's current overlay. */
     SampledCosts.Paths paths(ObservedPeers running, Overlay now) {
-        if (claims == null) {
-            return SampledCosts.shortest(now, metric.algebra(), mostRelays);
+        if (!routesByViews()) {
+            return silent.paths(now, metric.algebra(), mostRelays);
         }
         RoutedPaths search = new RoutedPaths();
-        return (source, costs) -> search.from(running.view(source), now, metric.algebra(), source, silent, costs);
+        return (source, costs) ->
+                search.from(running.view(source), now, metric.algebra(), source, silent.peers(), costs);
     }
 
     private Supplier<List<Rewiring>> rewirings(

@@ -8,6 +8,7 @@ import egoist.sim.measure.Measured;
 import egoist.sim.measure.OverlayCosts;
 import egoist.sim.measure.PathSample;
 import egoist.sim.measure.SampledCosts;
+import egoist.sim.measure.SilentPeers;
 import egoist.sim.measure.Sources;
 import egoist.sim.measure.UnreachablePairs;
 import java.util.Arrays;
@@ -30,11 +31,12 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent")
 record SampledPaths(CostTable direct, int count, int @Nullable [] @Nullable [] weights, long penalty, int mostRelays) {
     /** Returns the costs of an overlay. The pairs without a path are counted exactly where that is cheap. */
-    OverlayCosts costs(Overlay overlay, int[] present) {
-        OverlayCosts costs = measure(overlay, present, direct.sources(count, present), (source, lengths) -> {});
-        OptionalLong exact = mostRelays == WiringPolicy.ANY_RELAYS && present.length > count
-                ? UnreachablePairs.count(overlay, present, count)
-                : OptionalLong.empty();
+    OverlayCosts costs(Overlay overlay, int[] present, SilentPeers silent) {
+        OverlayCosts costs = measure(overlay, present, direct.sources(count, present), silent, (source, lengths) -> {});
+        OptionalLong exact =
+                mostRelays == WiringPolicy.ANY_RELAYS && silent.peers().isEmpty() && present.length > count
+                        ? UnreachablePairs.count(overlay, present, count)
+                        : OptionalLong.empty();
         return exact.isEmpty() ? costs : withUnreachable(costs, exact.getAsLong());
     }
 
@@ -57,11 +59,11 @@ record SampledPaths(CostTable direct, int count, int @Nullable [] @Nullable [] w
     }
 
     /** Adds the shape of the final overlay, the distribution of its path costs, and the error of the sample. */
-    SimulationResult addTo(SimulationResult run, int[] present, long atMicros) {
+    SimulationResult addTo(SimulationResult run, int[] present, long atMicros, SilentPeers silent) {
         Sources sources = direct.sources(count, present);
         int sampled = sources.ids().length;
         PathSample sample = new PathSample(direct, atMicros, sampled, present);
-        OverlayCosts costs = measure(run.overlay(), present, sources, sample);
+        OverlayCosts costs = measure(run.overlay(), present, sources, silent, sample);
         PathSample.Figures figures = sample.finish(run.overlay(), present);
         // Without a penalty, a peer that reaches nobody has no cost of its own.
         double[] own = Arrays.stream(costs.perMember())
@@ -75,10 +77,11 @@ record SampledPaths(CostTable direct, int count, int @Nullable [] @Nullable [] w
                 .with(FinalMeasures.measured(figures.shape()));
     }
 
-    private OverlayCosts measure(Overlay overlay, int[] present, Sources sources, SampledCosts.Paths reader) {
+    private OverlayCosts measure(
+            Overlay overlay, int[] present, Sources sources, SilentPeers silent, SampledCosts.Paths reader) {
         PathAlgebra algebra = direct.algebra();
         SampledCosts costs = new SampledCosts(present, algebra, weights, penalty, () -> 1, () -> false);
         return Objects.requireNonNull(
-                costs.of(overlay, () -> SampledCosts.shortest(overlay, algebra, mostRelays), sources.ids(), reader));
+                costs.of(overlay, () -> silent.paths(overlay, algebra, mostRelays), sources.ids(), reader));
     }
 }

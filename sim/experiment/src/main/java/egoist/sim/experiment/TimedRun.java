@@ -138,7 +138,7 @@ record TimedRun(
         SimulationResult compared = SimulationStart.compared(settings.start(), run, present, scenario, shared);
         SimulationResult routed =
                 compared.with(RouteCosts.of(scenario, compared, present, shared.seeds, 1, () -> false));
-        IntFunction<Overlay> views = claims().honest() ? null : peers::view;
+        IntFunction<Overlay> views = observations.routesByViews() ? peers::view : null;
         long endMicros = scenario.timing().durationMicros();
         ApplicationContext end = FinalMeasures.context(scenario, shared, routed, endMicros, views)
                 .alive(present, peers.carriage());

@@ -31,8 +31,13 @@ public interface Hosts {
             Duration timeout,
             Consumer<String> progress) {}
 
-    /** Identifies a simulation on all hosts. The condition has the syntax of {@code --only}. */
-    record SimulationName(String condition, int seed) {}
+    /**
+     * Identifies a simulation on all hosts.
+     *
+     * @param condition has the syntax of {@code --only}
+     * @param honest whether all peers are honest, as in the first of the two runs of a simulation with misbehaviour
+     */
+    record SimulationName(String condition, int seed, boolean honest) {}
 
     /** The host that starts the simulations and measures them. */
     interface First extends Hosts {

@@ -158,13 +158,16 @@ final class ModeSupport {
         row("`churn`", uses -> uses.values("(" + GROUP + ")?churn.model", not("none"::equals)))
                 .refused("no peers join or leave", GAME, FLOOD);
         ModeRow lies = row("`misbehaviour`", uses -> uses.misbehaviour(Misbehaviour::happens, "misbehaviour"))
-                .refused(NO_LINK_STATE, PARTIAL)
                 .ignored("misbehaviour", "", FLOOD);
+        row("`misbehaviour.hide`", uses -> uses.misbehaviour(how -> how.hidden() > 0, "'hide'"))
+                .within(lies)
+                .refused(NO_LINK_STATE, PARTIAL);
         row(
                         "`misbehaviour.deny`, `displace`",
                         uses -> uses.misbehaviour(Misbehaviour::needsMessages, "'deny' and 'displace'"))
                 .within(lies)
-                .refused(NO_MESSAGES, GAME);
+                .refused(NO_MESSAGES, GAME)
+                .refused(NO_LINK_STATE, PARTIAL);
         row("`misbehaviour.audit`", uses -> uses.values("misbehaviour.audit", not("none"::equals)))
                 .within(lies)
                 .refused(NO_LINK_STATE, PARTIAL);

@@ -99,7 +99,7 @@ final class UnusedRules {
         rules.addAll(ModeSupport.ignored(kind, scenario));
         // A hint on how to enable these would lead to an error.
         unless(!scenario.floods(), kind.text, "messages", "");
-        unless(!scenario.partialViews(), kind.text, "misbehaviour", "");
+        unless(!scenario.partialViews(), kind.text, "misbehaviour.(hide|deny|displace|audit|tolerance)", "");
         unless(scenario.simulated(), kind.text, "misbehaviour.(deny|displace)", "");
         unless(
                 scenario.game().large(Collections.max(scenario.peers())),

@@ -48,6 +48,17 @@ class SocketSimulationTest {
     }
 
     @Test
+    void misbehavingPeersRunOnSocketsAfterAnHonestRun() throws Exception {
+        Study study = Study.in(folder, SMALL + "misbehaviour: {share: 100%, cost-factor: 0.1, relay: false}\n");
+        study.run(0);
+        for (String mode : List.of("protocol", "live")) {
+            // Without relays, a peer reaches only its neighbours, which are at most seven of the eleven others.
+            assertTrue(measure(study, mode, "undelivered-share", "") > 0.3, mode);
+            assertTrue(measure(study, mode, "liars-cost-to-honest", "") > 0, mode);
+        }
+    }
+
+    @Test
     void aStudyRunsAsUsualAndItsDatagramsAddUp() throws Exception {
         Study study = Study.in(folder, SMALL);
         String output = study.run(0);

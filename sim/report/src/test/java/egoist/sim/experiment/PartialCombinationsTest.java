@@ -188,6 +188,10 @@ class PartialCombinationsTest {
                                         "disjoint-paths",
                                         "multipath")
                                 + "]")
+                + sometimes(
+                        2,
+                        "\nmisbehaviour: {share: 0.1, " + oneOf("cost-factor: 0.1", "cost-factor: 5", "relay: false")
+                                + "}")
                 + "\n";
     }
 
@@ -208,7 +212,7 @@ class PartialCombinationsTest {
                 "bounded-best-response",
                 "{policy: bounded-best-response, landmarks: 8, most-links: 9}",
                 "{policy: bounded-best-response, budget-kbps: 1}",
-                "{policy: bounded-best-response, budget-kbps: 4, redundancy: 0.02}",
+                "{policy: bounded-best-response, budget-kbps: 4, redundancy: 0}",
                 "{policy: close-random, budget-kbps: 1}",
                 "k-random",
                 "k-closest",

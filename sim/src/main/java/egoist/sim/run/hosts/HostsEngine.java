@@ -60,7 +60,10 @@ public record HostsEngine(ThreadPoolEngine pool, int count, Hosts.@Nullable Firs
     public boolean run(Work work, ExperimentRunner.Listener listener) {
         return pool.run(work, listener, livePlan(work.grid(), work.toRun()), (simulation, peers, watcher) -> {
             try {
-                var name = new Hosts.SimulationName(simulation.condition(), simulation.seed());
+                var name = new Hosts.SimulationName(
+                        simulation.condition(),
+                        simulation.seed(),
+                        peers.setting().options().claims().honest());
                 return Objects.requireNonNull(hosts).run(name, peers, watcher);
             } catch (LostHostException e) {
                 stop(); // every further simulation would fail in the same way

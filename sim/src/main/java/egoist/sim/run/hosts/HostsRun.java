@@ -107,7 +107,7 @@ public final class HostsRun {
                     .findFirst()
                     .orElseThrow();
             progress.accept("running " + simulation);
-            new Experiment(grid, List.of(simulation)).withLivePeers(simulation, null, peers -> {
+            new Experiment(grid, List.of(simulation)).withLivePeers(simulation, name.honest(), null, peers -> {
                 host.run(peers);
                 return peers;
             });

@@ -110,7 +110,7 @@ public final class LiveVerification {
                         simulation.getKey() + ": the journals in " + kept.folder() + " are missing or have changed");
             }
             Journals.Replayed replayed =
-                    experiment.withLivePeers(simulation.getKey(), kept, peers -> kept.replay(peers, stopped));
+                    experiment.withLivePeers(simulation.getKey(), false, kept, peers -> kept.replay(peers, stopped));
             replayed.differences().forEach(difference -> differences.add(simulation.getKey() + ": " + difference));
             journals += replayed.journals();
             inputs += replayed.inputs();

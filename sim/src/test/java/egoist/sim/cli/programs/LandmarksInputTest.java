@@ -128,6 +128,19 @@ class LandmarksInputTest {
         assertEquals(2 * PEERS, runs.links("java").size());
     }
 
+    @Test
+    void liarsMisleadAPolicyThatReadsLandmarks() throws IOException {
+        String liars = "misbehaviour={share: 0.2, cost-factor: 0.1}";
+        runs.run(Kind.PARTIAL_VIEWS, example("Landmarks.java", "java"), "peers=60", "k=6", liars)
+                .expect(0);
+        double ratio = runs.rows("measures.csv").stream()
+                .filter(row -> row.get("measure").equals("others-cost-to-honest"))
+                .mapToDouble(row -> Double.parseDouble(row.get("value")))
+                .average()
+                .orElseThrow();
+        assertTrue(ratio > 1.03, "the honest peers' paths grow by the factor " + ratio);
+    }
+
     @ParameterizedTest
     @CsvSource({"GAME, 1.02, game.epochs=20", "PARTIAL_VIEWS, 1.04, duration=14m"})
     void theExampleComesCloseToBoundedBestResponse(Kind kind, double ratio, String length) throws IOException {

@@ -79,7 +79,10 @@ final class FirstHost implements Hosts.First {
         byte[] nonce = RunKey.nonce();
         others.forEach(other -> other.send(
                 Frame.Kind.SIMULATION,
-                out -> out.text(name.condition()).number(name.seed()).bytes(nonce)));
+                out -> out.text(name.condition())
+                        .number(name.seed())
+                        .number(name.honest() ? 1 : 0)
+                        .bytes(nonce)));
         HostSimulation own = null;
         try {
             own = new HostSimulation(simulation, addresses, key.derive("cell", nonce));

@@ -52,7 +52,7 @@ final class FurtherHost implements Hosts.Further {
             return Optional.empty();
         }
         WireReader in = first.fields(frame, Frame.Kind.SIMULATION);
-        SimulationName name = new SimulationName(in.text(), in.count());
+        SimulationName name = new SimulationName(in.text(), in.count(), in.count() == 1);
         simulationNonce = in.bytes();
         first.send(Frame.Kind.SIMULATION, out -> out.bytes(simulationNonce));
         return Optional.of(name);

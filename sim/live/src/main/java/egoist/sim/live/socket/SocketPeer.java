@@ -17,6 +17,7 @@ import egoist.protocol.policy.LinkFacts;
 import egoist.protocol.policy.PolicyHooks;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
+import egoist.sim.harness.RunConditions;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +37,7 @@ final class SocketPeer implements Environment {
     private final Station station;
     private final int id;
     private final StateMachine machine;
+    private final RunConditions.Filter filter;
     private final @Nullable SocketDisseminator disseminator;
 
     /** When the latest senders started, in the order in which they were heard; null unless the policy reads that. */
@@ -54,10 +56,12 @@ final class SocketPeer implements Environment {
         this.id = station.id;
         if (id == Bootstrap.ID) {
             this.machine = new Roster(this, host.simulation.setting().seeds().random("bootstrap"));
+            this.filter = (message, peer) -> message;
             this.disseminator = null;
             this.starts = null;
             return;
         }
+        this.filter = host.simulation.conditions().filter(id);
         PeerConfig config = host.simulation.conditions().config(id);
         if (host.hasOwnPolicy(id)) {
             config = config.withPolicy(new TakingTurns(config.policy(), host.scriptTurns), config.degree());
@@ -139,8 +143,11 @@ final class SocketPeer implements Environment {
     }
 
     @Override
-    public void send(int to, Message message) {
-        station.send(to, message);
+    public void send(int to, Message honest) {
+        Message message = filter.apply(honest, machine);
+        if (message != null) {
+            station.send(to, message);
+        }
     }
 
     @Override

@@ -22,7 +22,7 @@ final class LiveSimulations {
                 .value()));
         try {
             new Experiment(grid, grid.simulations())
-                    .withLivePeers(grid.simulations().get(0), null, peers -> {
+                    .withLivePeers(grid.simulations().get(0), false, null, peers -> {
                         action.accept(peers);
                         return peers;
                     });
