@@ -97,7 +97,16 @@ class PartialNodePeerTest {
                 }
             }
         }
-        assertLinks(world, recipe(policy).config().degree());
+        // A peer that replaces several links keeps the old ones until the last handshake has ended.
+        int degree = recipe(policy).config().degree();
+        for (int second = 0; second < 3 && hasSurplusLinks(world, degree); second++) {
+            world.run(1);
+        }
+        assertLinks(world, degree);
+    }
+
+    private static boolean hasSurplusLinks(MemberWorld world, int degree) {
+        return Arrays.stream(world.present()).anyMatch(id -> world.peer(id).wiring().size() > degree);
     }
 
     @Test

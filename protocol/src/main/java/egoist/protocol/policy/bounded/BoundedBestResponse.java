@@ -58,11 +58,11 @@ public record BoundedBestResponse(int landmarks, int probes, int limit, double e
             Parameter.number("epsilon", 0.003, 0, 1, "share of its cost that a peer must save to rewire"),
             Parameter.number(
                     "redundancy",
-                    0.0,
+                    0.02,
                     0,
                     1,
-                    "share of its cost that a peer gives up to link to a peer that has no other in-link; with 0.02,"
-                            + " crashes cut off far fewer peers"));
+                    "share of its cost that a peer gives up to link to a peer that has no other in-link; with 0,"
+                            + " crashes cut off far more peers"));
 
     /** The number of decisions that a peer has made, which stands for the epoch when landmarks are elected. */
     private record Decisions(int count) implements Memory {}

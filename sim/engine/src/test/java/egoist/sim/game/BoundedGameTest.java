@@ -127,6 +127,15 @@ class BoundedGameTest {
     }
 
     @Test
+    void byDefaultFewPeersLackAnInLink() {
+        CostTable network = PlaneWorld.of(200, 8);
+        Overlay links = play(game(policy("bounded-best-response", Map.of()), network, 6, 8, Map.of("epochs", 10)))
+                .overlay();
+        long weak = Arrays.stream(links.degrees()).filter(count -> count <= 3).count();
+        assertTrue(weak < 10, weak + " peers have no in-link");
+    }
+
+    @Test
     void anyNumberOfThreadsPlaysTheSameGame() {
         CostTable network = PlaneWorld.of(6_200, 2);
         WiringPolicy quick = policy("bounded-best-response", Map.of("landmarks", 8, "probes", 8));
