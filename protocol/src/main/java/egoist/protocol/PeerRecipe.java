@@ -9,7 +9,6 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.builtin.BuiltInPolicies;
 import egoist.protocol.policy.preference.Preference;
 import egoist.protocol.policy.runtime.Budgeted;
-import egoist.protocol.policy.runtime.RemovedMethods;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +74,6 @@ public record PeerRecipe(
     public PeerConfig config() {
         WiringPolicy wiring =
                 own == null ? BuiltInPolicies.registry().get(policy).create(policyParameters) : own;
-        RemovedMethods.check(wiring);
         boolean countTwo = wiring.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
         Parameters keys = new Parameters(PeerConfig.parameters(), protocol);
         boolean partial = keys.choice("view").equals("partial");

@@ -20,7 +20,6 @@ import egoist.protocol.policy.runtime.DeclaredPolicy;
 import egoist.protocol.policy.runtime.EntryLimits;
 import egoist.protocol.policy.runtime.PolicyDecorator;
 import egoist.protocol.policy.runtime.PolicyMessaging;
-import egoist.protocol.policy.runtime.RemovedMethods;
 import egoist.protocol.policy.runtime.UndeclaredPolicy;
 import java.util.Arrays;
 import java.util.List;
@@ -71,7 +70,6 @@ public final class CheckedPolicy implements PolicyDecorator, AutoCloseable {
     /** Returns a copy of the program that wraps each policy it creates, and accepts the limits of a comparison. */
     public static UserProgram in(UserProgram program) {
         UserProgram checked = program.with(made -> {
-            RemovedMethods.check((WiringPolicy) made);
             CheckedPolicy wrapper = new CheckedPolicy(
                     program,
                     ProgramContext.of(made.getClass()),
@@ -243,7 +241,6 @@ public final class CheckedPolicy implements PolicyDecorator, AutoCloseable {
             throw e;
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
             throw new InvalidProgramException(file + line(e) + ": " + e + " (" + where(problem) + ")"
-                    + (e instanceof NoSuchMethodError ? RemovedMethods.adviceFor(e.toString()) : "")
                     + (e.getCause() instanceof ClassNotFoundException ? "; list its library under 'jars'" : ""));
         }
     }

@@ -1,7 +1,6 @@
 package egoist.program;
 
 import egoist.config.InvalidProgramException;
-import egoist.protocol.policy.runtime.RemovedMethods;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -147,7 +146,6 @@ final class SourceCompiler {
         }
         int more = errors.size() - MAX_ERRORS_SHOWN;
         return String.join("\n", errors.subList(0, Math.min(errors.size(), MAX_ERRORS_SHOWN)))
-                + (more > 0 ? "\nand " + more + " more errors" : "")
-                + (text.contains("Policy") ? RemovedMethods.adviceFor(text) : "");
+                + (more > 0 ? "\nand " + more + " more errors" : "");
     }
 }

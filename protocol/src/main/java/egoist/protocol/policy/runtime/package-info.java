@@ -7,8 +7,8 @@
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>A policy's inputs: {@code PolicyInputs} derives what must be prepared, and {@code RemovedMethods} refuses a
- *       policy that declares them as in version 0.17. {@code DeclaredPolicy} hides the inputs that a policy has not declared, and
+ *   <li>A policy's inputs: {@code PolicyInputs} derives what must be prepared.
+ *       {@code DeclaredPolicy} hides the inputs that a policy has not declared, and
  *       {@code UndeclaredPolicy} wraps a user's policy that declares none. {@code ArrivalLog} records when messages
  *       arrived, and {@code LinkGap} detects that a peer has long had too few links. {@code CountedHops} adds a
  *       validation time to each link's cost.
