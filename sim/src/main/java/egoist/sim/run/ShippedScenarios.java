@@ -61,7 +61,7 @@ public record ShippedScenarios(Path home) {
 
     /**
      * Resolves a command's scenario argument: to the user's file if it exists, otherwise to a shipped scenario with
-     * that path or name. A path may leave out the folder of the scenario's subject.
+     * that path or name.
      */
     public Path find(Path given) {
         if ((Files.exists(given) && !Files.isDirectory(given)) || !Files.isDirectory(folder())) {
@@ -71,9 +71,7 @@ public record ShippedScenarios(Path home) {
         Optional<Path> shipped = places.stream()
                 .filter(Files::isRegularFile)
                 .findFirst()
-                .or(() -> isInFolder(given) || places.stream().anyMatch(this::isInFolder)
-                        ? named(name(given))
-                        : Optional.empty());
+                .or(() -> given.getParent() == null ? named(name(given)) : Optional.empty());
         if (shipped.isEmpty() && !given.isAbsolute() && Files.notExists(given)) {
             Nearest.of(given.toString(), names()).ifPresent(near -> {
                 throw new UserError(
@@ -81,11 +79,5 @@ public record ShippedScenarios(Path home) {
             });
         }
         return shipped.orElse(given);
-    }
-
-    private boolean isInFolder(Path path) {
-        return folder().toAbsolutePath()
-                .normalize()
-                .equals(path.toAbsolutePath().normalize().getParent());
     }
 }

@@ -34,16 +34,16 @@ class ScenarioLookupTest {
     }
 
     @Test
-    void theFolderOfASubjectMayBeLeftOut() throws IOException {
+    void aNameNeedsNoFolderButAPathMustBeRight() throws IOException {
         Path faults = Files.createDirectory(home.resolve("scenarios/faults")).resolve("faults.yaml");
         Files.writeString(faults, "name: faults\n");
         Files.writeString(
                 Files.createDirectory(home.resolve("scenarios/examples")).resolve("gain.yaml"), "");
         ShippedScenarios shipped = new ShippedScenarios(home);
-        for (String given : List.of("faults", "faults.yaml", "scenarios/faults.yaml", "scenarios/faults/faults.yaml")) {
+        for (String given : List.of("faults", "faults.yaml", "scenarios/faults/faults.yaml")) {
             assertEquals(faults, shipped.find(Path.of(given)), given);
         }
-        assertEquals(faults, shipped.find(home.resolve("scenarios/faults.yaml")));
+        assertEquals(home.resolve("scenarios/faults.yaml"), shipped.find(home.resolve("scenarios/faults.yaml")));
         assertEquals(home.resolve("mine/faults.yaml"), shipped.find(home.resolve("mine/faults.yaml")));
         assertEquals(List.of("faults", "quickstart"), shipped.names());
     }
