@@ -24,7 +24,7 @@ import java.util.List;
  * @param overlay the name of the overlay
  * @param addresses the addresses of the members to join through
  * @param links the inviting node's settings for choosing links. They are stored in the token's flags and appendix (see
- *     {@link TokenText}), so that earlier versions can still join.
+ *     {@link TokenText}).
  */
 public record Invitation(String overlay, List<Endpoint> addresses, Secret secret, TokenLinks links) {
     /** The maximum number of addresses. */

@@ -167,9 +167,6 @@ public final class MemberCalls implements JoinKey.Authority {
                 : "could not join through " + AddressNotes.text(endpoints) + " (" + String.join("; ", round.failures)
                         + "): the authority's node is off or out of reach. Check that it runs and that its TCP port is open,"
                         + " or give another address with --overlay.bootstrap";
-        return request.held() == null
-                ? reason
-                : reason + ". If that node runs a version before 0.18, or all members at the token's addresses do,"
-                        + " upgrade them first. This machine keeps its identity";
+        return request.held() == null ? reason : reason + ". This machine keeps its identity";
     }
 }

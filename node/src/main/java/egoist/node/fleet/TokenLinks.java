@@ -35,7 +35,8 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>The binary encoding is a sequence of keys and values, each written as by {@link DataOutputStream#writeUTF}.
  *
- * @param bothWays whether the inviter uses its links both ways, which is all that versions 0.7 to 0.11 read and write
+ * @param bothWays whether the inviter uses its links both ways. It decides which policy replaces one that a token
+ *     cannot pass on, and is all that the tokens of versions 0.7 to 0.11 state.
  * @param values the policy, k, and the other settings that the inviter has set, by their keys in {@code config show};
  *     empty if the token states none
  */

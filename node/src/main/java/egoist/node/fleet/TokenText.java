@@ -18,14 +18,13 @@ import org.bouncycastle.util.encoders.Base32;
  * <p>Version 1 of the format (commit dc38b51) is {@code egoist_invite_1_} followed by the Base32 encoding (RFC 4648) of
  * a header, the contents, zero padding, and a CRC-32 of those three parts. The padding makes the total a multiple of
  * five bytes. The header has five bytes: two for the length of the contents, two for the same length with its bits
- * inverted, and one for flags. A new flag must be safe to ignore, because decoders ignore unknown flags, and Egoist up
- * to 0.6 ignores all flags.
+ * inverted, and one for flags. A new flag must be safe to ignore, because decoders ignore unknown flags.
  *
  * <p>Since Egoist 0.12 (commit 9934464c), one flag says that an appendix with further settings follows the CRC-32. The
- * appendix has its own header, contents and checksum. Earlier releases skip the appendix as surrounding text.
+ * appendix has its own header, contents and checksum.
  *
  * <p>Version 2 of the format (commit adb3940ec) has the same layout, and begins with {@code egoist_invite_2_}. Only
- * single-use tokens have this version, so that a release that cannot use them asks the user to upgrade.
+ * single-use tokens have this version.
  */
 final class TokenText {
     private static final String PREFIX = "egoist_invite_";

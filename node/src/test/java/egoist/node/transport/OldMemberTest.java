@@ -42,12 +42,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Connects a real node to members whose records state a version before 0.18. */
+/** Connects a real node to members whose records state a version before 0.19. */
 @Timeout(600)
 class OldMemberTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("a key that only this test knows");
-    private static final String ADVICE = "runs Egoist 0.17.0; upgrade it to 0.18 or later";
+    private static final String ADVICE = "runs Egoist 0.18.0; upgrade it to 0.19 or later";
 
     private final List<NodeEvent> events = new CopyOnWriteArrayList<>();
 
@@ -87,9 +87,10 @@ class OldMemberTest {
         "0.9.0, true",
         "0.16.12, true",
         "0.17.0, true",
-        "0.17.12, true",
-        "0.18.0, false",
-        "0.19.0-SNAPSHOT, false",
+        "0.18.0, true",
+        "0.18.12, true",
+        "0.19.0, false",
+        "0.20.0-SNAPSHOT, false",
         "0.100.0, false",
         "1.0, false",
         "development, false",
@@ -108,7 +109,7 @@ class OldMemberTest {
     void theHandshakeRefusesItAndTheWarningLastsUntilItIsUpgraded() throws Exception {
         Credentials member = shared("old");
         try (Node node = start(shared("node"))) {
-            try (BadPeer old = peer(member, node).running("0.17.0")) {
+            try (BadPeer old = peer(member, node).running("0.18.0")) {
                 assertEquals(
                         "old " + ADVICE,
                         assertThrows(Handshake.Refused.class, old::connect).getMessage());
@@ -116,7 +117,7 @@ class OldMemberTest {
             Await.until("the warning", () -> warnsOfOld(node), node::problems);
             assertTrue(node.problems().stream().noneMatch(one -> one.cause() == NodeProblem.Cause.SECRETS));
             assertEquals(1, node.traffic().rejected().get("old-version"));
-            try (BadPeer upgraded = peer(member, node).running("0.18.0")) {
+            try (BadPeer upgraded = peer(member, node).running("0.19.0")) {
                 upgraded.connect();
                 Await.until("the end of the warning", () -> !warnsOfOld(node), node::problems);
             }
@@ -129,7 +130,7 @@ class OldMemberTest {
         CertificateAuthority authority = CertificateAuthority.create(OVERLAY, Duration.ofDays(3650));
         try (Node node = start(certified(authority, "node"));
                 BadPeer old = peer(certified(authority, "old"), node)
-                        .running("0.17.0")
+                        .running("0.18.0")
                         .connect()) {
             Reject reject = LinkEnvelope.parseFrom(old.frame()).getReject();
             assertEquals(Reject.Reason.ADMISSION, reject.getReason());
@@ -145,7 +146,7 @@ class OldMemberTest {
                 BadPeer neighbour = peer(shared("neighbour"), node).connect();
                 BadPeer old = peer(shared("old"), node)
                         .carrying(HopConnections.EXITS | HopConnections.DATAGRAMS)
-                        .running("0.17.0")) {
+                        .running("0.18.0")) {
             node.streams()
                     .follow(StreamRules.of(
                             "7 to all",

@@ -304,9 +304,7 @@ final class Exchange implements Publisher {
     }
 
     private void addClockAndRuns(GlobalId asker, Page.Builder page) {
-        page.setNowMillis(state.clock.wallMillis())
-                .setUptimeMillis(state.clock.uptimeMillis())
-                .setReadsFrom(true);
+        page.setNowMillis(state.clock.wallMillis()).setUptimeMillis(state.clock.uptimeMillis());
         state.deliveries.addRuns(asker, page);
     }
 

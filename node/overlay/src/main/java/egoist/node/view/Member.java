@@ -18,7 +18,7 @@ import java.util.Locale;
  * @param hidden whether the member states that it accepts no incoming connections, as behind a NAT or firewall
  * @param vias for such a member, the global ids of the reachable members through which others ask it to connect
  * @param reach how this node gets a connection to the member
- * @param version the version of Egoist that the member runs, such as {@code 0.18.0}; empty if unknown
+ * @param version the version of Egoist that the member runs, such as {@code 0.19.0}; empty if unknown
  */
 public record Member(
         String id,

@@ -99,7 +99,7 @@ public final class CallRig {
 
         private KnownNode record(Reachability stated, String host, long issued) {
             SignedRecord signed = SignedRecord.newBuilder()
-                    .setPayload(stated.writeTo(NodeRecord.newBuilder().setVersion("0.18.0"))
+                    .setPayload(stated.writeTo(NodeRecord.newBuilder().setVersion("0.19.0"))
                             .build()
                             .toByteString())
                     .build();

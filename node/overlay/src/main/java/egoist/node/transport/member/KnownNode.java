@@ -51,7 +51,7 @@ public record KnownNode(
         @Nullable LinkSettings links,
         boolean isTooOld) {
     private static final Pattern VERSION = Pattern.compile("[0-9A-Za-z.+-]{1,32}");
-    private static final Version OLDEST = Version.parse("0.18");
+    private static final Version OLDEST = Version.parse("0.19");
 
     public KnownNode(
             GlobalId id,

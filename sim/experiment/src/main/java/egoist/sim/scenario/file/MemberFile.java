@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The contents of a file {@code NAME.members.csv}, which describes the members of a real overlay: the neighbour
  * selection policy that each member runs, and whether it is behind a NAT. The file lies beside the measured delays in
- * {@code NAME.csv}. It is a separate file so that Egoist up to version 0.14 can still read the delays.
- * {@link egoist.io.MemberTable} writes it.
+ * {@code NAME.csv}. {@link egoist.io.MemberTable} writes it.
  *
  * @param policies the policy of each member that states one
  * @param reach how many members are behind a NAT or firewall, and how many are reachable
