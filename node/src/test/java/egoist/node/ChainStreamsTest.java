@@ -10,6 +10,7 @@ import egoist.node.rig.Loopback;
 import egoist.node.rig.StreamOverlay;
 import egoist.node.rig.TestService;
 import egoist.node.rig.UdpEcho;
+import egoist.node.stream.StreamProbes;
 import egoist.node.stream.rule.Forward;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.transport.HopConnection;
@@ -102,8 +103,8 @@ class ChainStreamsTest {
         Await.until(
                 what,
                 condition,
-                () -> nodes.get(1).missingRoutes() + " "
-                        + nodes.get(1).streams().failures() + String.join("\n", List.copyOf(overlay.log)));
+                () -> nodes.get(1).missingRoutes() + " " + StreamProbes.failures(nodes.get(1))
+                        + String.join("\n", List.copyOf(overlay.log)));
     }
 
     private boolean echoes() {
@@ -273,9 +274,7 @@ class ChainStreamsTest {
             assertFalse(echoes());
             await(
                     "the reason",
-                    () -> nodes.get(1)
-                            .streams()
-                            .failures()
+                    () -> StreamProbes.failures(nodes.get(1))
                             .contains("busy: n4: on the path via n2, n3, n3 has reached limits.relayed"));
             await(
                     "both problems",

@@ -4,6 +4,7 @@ import egoist.node.identity.GlobalId;
 import egoist.node.rig.Await;
 import egoist.node.rig.LocalOverlay;
 import egoist.node.rig.StreamOverlay;
+import egoist.node.stream.StreamProbes;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class ChangedRecordTest {
                     Await.DEADLINE,
                     () -> overlay.members().stream()
                             .filter(node -> !node.id().equals(id))
-                            .allMatch(node -> node.streams().isCarriedBy(id)));
+                            .allMatch(node -> StreamProbes.isCarriedBy(node, id)));
         }
     }
 }

@@ -11,6 +11,7 @@ import egoist.node.rig.LocalOverlay;
 import egoist.node.rig.Loopback;
 import egoist.node.rig.StreamOverlay;
 import egoist.node.rig.TestService;
+import egoist.node.stream.StreamProbes;
 import egoist.node.view.Member;
 import java.io.IOException;
 import java.net.Socket;
@@ -82,7 +83,7 @@ class HiddenMembersTest {
         exit.streams().follow(rules("7=" + echo.port() + " to all", "", "all"));
         await(
                 "the exit's record",
-                () -> entry.streams().isCarriedBy(exit.id())
+                () -> StreamProbes.isCarriedBy(entry, exit.id())
                         && seen(entry, exit).isPresent());
         int port = Loopback.freePort();
         assertEquals(List.of(), entry.streams().follow(rules("", port + " -> " + exit.id() + ":7", relay)));
@@ -108,7 +109,7 @@ class HiddenMembersTest {
                         .equals(Optional.of(List.of(vps.id().toString()))));
         assertFalse(vps.members().get(0).hidden());
         assertEchoes(forward(vps, nas, "nobody"));
-        assertEquals("direct", vps.streams().routeTo(nas.id()));
+        assertEquals("direct", StreamProbes.routeTo(vps, nas.id()));
 
         // nas offers to relay, but is hidden
         int port = forward(laptop, nas, "nobody");
@@ -118,14 +119,14 @@ class HiddenMembersTest {
                 assertEquals(-1, socket.getInputStream().read());
             }
         });
-        await("the failure", () -> !laptop.streams().failures().isEmpty());
+        await("the failure", () -> !StreamProbes.failures(laptop).isEmpty());
         assertEquals(
                 List.of("unreachable: n1 and n2 are behind a NAT or firewall; set relay: all on a reachable member"),
-                laptop.streams().failures());
+                StreamProbes.failures(laptop));
 
         vps.streams().follow(rules("", "", "all"));
         awaitReach(laptop, nas, Member.Reach.BY_RELAY);
-        await("the relay", () -> laptop.streams().routeTo(nas.id()).equals("by n0"));
+        await("the relay", () -> StreamProbes.routeTo(laptop, nas.id()).equals("by n0"));
         assertEchoes(port);
         await(
                 "pings between the hidden members to be given up",
@@ -153,7 +154,7 @@ class HiddenMembersTest {
         awaitReach(laptop, nas, Member.Reach.DIRECT);
         awaitReach(vps, nas, Member.Reach.CALLS_BACK);
         assertEchoes(forward(laptop, nas, "nobody"));
-        assertEquals("direct", laptop.streams().routeTo(nas.id()));
+        assertEquals("direct", StreamProbes.routeTo(laptop, nas.id()));
     }
 
     @Test

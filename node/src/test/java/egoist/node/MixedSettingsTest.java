@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.node.rig.LocalOverlay;
 import egoist.node.rig.StreamOverlay;
 import egoist.node.rig.TestService;
+import egoist.node.stream.StreamProbes;
 import egoist.node.view.Announced;
 import egoist.node.view.Link;
 import egoist.node.view.Measurements;
@@ -134,10 +135,7 @@ class MixedSettingsTest {
             }
             Node entry = overlay.nodes.get(1);
             Node exit = overlay.nodes.get(2);
-            overlay.await(
-                    "joining",
-                    TIMEOUT,
-                    () -> overlay.acquainted() && entry.streams().isCarriedBy(exit.id()));
+            overlay.await("joining", TIMEOUT, () -> overlay.acquainted() && StreamProbes.isCarriedBy(entry, exit.id()));
             int port = StreamOverlay.freePort();
             entry.streams().follow(StreamOverlay.rules("", port + " -> n2:80", "nobody"));
             try (Socket session = StreamOverlay.connect(port)) {
@@ -145,7 +143,7 @@ class MixedSettingsTest {
                 overlay.await(
                         "the relay n3",
                         TIMEOUT,
-                        () -> entry.streams().routeTo(exit.id()).startsWith("by n3"));
+                        () -> StreamProbes.routeTo(entry, exit.id()).startsWith("by n3"));
             }
         }
     }

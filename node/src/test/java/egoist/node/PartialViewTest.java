@@ -21,6 +21,7 @@ import egoist.node.rig.Await;
 import egoist.node.rig.LocalOverlay;
 import egoist.node.rig.StreamOverlay;
 import egoist.node.rig.TestService;
+import egoist.node.stream.StreamProbes;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.MessageSettings;
@@ -102,7 +103,7 @@ class PartialViewTest {
     private Socket connect(Node entry, Node exit, TestService echo, String relay) throws Exception {
         int port = StreamOverlay.freePort();
         exit.streams().follow(StreamOverlay.rules("80=" + echo.port() + " to all", "", relay));
-        await("news of the service", () -> entry.streams().isCarriedBy(exit.id()));
+        await("news of the service", () -> StreamProbes.isCarriedBy(entry, exit.id()));
         entry.streams()
                 .follow(StreamOverlay.rules("", port + " -> " + exit.status().name() + ":80", relay));
         Socket socket = StreamOverlay.connect(port);
@@ -270,7 +271,8 @@ class PartialViewTest {
             Await.until(
                     "the relay",
                     () -> StreamOverlay.echoMillis(socket) >= 0
-                            && nodes.get(0).streams().routeTo(nodes.get(5).id()).equals("by n3"),
+                            && StreamProbes.routeTo(nodes.get(0), nodes.get(5).id())
+                                    .equals("by n3"),
                     overlay::snapshot);
         }
         Await.until(
@@ -375,8 +377,8 @@ class PartialViewTest {
         await(
                 "the record",
                 () -> nodes.subList(0, 5).stream()
-                        .allMatch(
-                                node -> node.streams().isCarriedBy(nodes.get(5).id())));
+                        .allMatch(node ->
+                                StreamProbes.isCarriedBy(node, nodes.get(5).id())));
     }
 
     @Test

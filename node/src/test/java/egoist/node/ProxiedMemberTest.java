@@ -11,6 +11,7 @@ import egoist.node.rig.StreamOverlay;
 import egoist.node.rig.TestProxy;
 import egoist.node.rig.TestService;
 import egoist.node.state.DataDirectory;
+import egoist.node.stream.StreamProbes;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.topic.StoreLimits;
 import java.io.IOException;
@@ -52,9 +53,7 @@ class ProxiedMemberTest {
                     .withHttpProxy(new HttpProxy(proxy.address(), null, List.of())));
             member.streams().follow(StreamOverlay.rules("7=" + echo.port() + " to n1", outwards + " -> n1:7", ""));
             overlay.await(
-                    "joining",
-                    Await.DEADLINE,
-                    () -> overlay.whole() && founder.streams().isCarriedBy(member.id()));
+                    "joining", Await.DEADLINE, () -> overlay.whole() && StreamProbes.isCarriedBy(founder, member.id()));
             assertTrue(member.members().get(0).hidden());
             assertEchoes(outwards);
             assertEchoes(inwards);
@@ -71,7 +70,7 @@ class ProxiedMemberTest {
                 ReceivedItems outside = ReceivedItems.of(restarted);
                 ReceivedItems.publish(member, "outwards");
                 outside.expect(member, "outwards");
-                assertEquals(List.of(), restarted.streams().failures());
+                assertEquals(List.of(), StreamProbes.failures(restarted));
             }
             assertTrue(proxy.requests.stream().allMatch(request -> request.startsWith("CONNECT " + name.get(0) + " ")));
         }

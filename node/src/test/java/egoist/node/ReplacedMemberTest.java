@@ -11,6 +11,7 @@ import egoist.node.rig.Loopback;
 import egoist.node.rig.StreamOverlay;
 import egoist.node.rig.TestService;
 import egoist.node.rig.UdpEcho;
+import egoist.node.stream.StreamProbes;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.view.NodeProblem;
 import java.io.IOException;
@@ -51,7 +52,7 @@ class ReplacedMemberTest {
                     "the pin of the unused name", () -> Files.exists(directory.resolve("n1/names")), first::members);
             streams.follow(2, second);
             streams.awaitCarried(2);
-            Await.until("a first connection", () -> echoes(toSecond), first.streams()::failures);
+            Await.until("a first connection", () -> echoes(toSecond), () -> StreamProbes.failures(first));
             try (Socket open = StreamOverlay.connect(toSecond)) {
                 StreamOverlay.echoMillis(open);
                 streams.overlay.cut(streams.overlay.endpoint(1), streams.overlay.endpoint(2));
@@ -84,7 +85,7 @@ class ReplacedMemberTest {
                 awaitFailure(again, "n1:54/udp", there, () -> UdpEcho.echoes(client, toFirst, new byte[1]));
 
                 assertTrue(first.forgetName("n2"));
-                Await.until("access", () -> echoes(toFirst) && echoes(toSecond), first.streams()::failures);
+                Await.until("access", () -> echoes(toFirst) && echoes(toSecond), () -> StreamProbes.failures(first));
             }
         }
     }
@@ -97,7 +98,7 @@ class ReplacedMemberTest {
             streams.follow(2, StreamOverlay.rules("80=" + echo.port() + " to all", "", "nobody"));
             streams.follow(1, StreamOverlay.rules("", toSecond + " -> n2:80", "nobody"));
             streams.awaitCarried(2);
-            Await.until("a first connection", () -> echoes(toSecond), removed.streams()::failures);
+            Await.until("a first connection", () -> echoes(toSecond), () -> StreamProbes.failures(removed));
             try (Socket open = StreamOverlay.connect(toSecond)) {
                 StreamOverlay.echoMillis(open);
                 streams.overlay.cut(streams.overlay.endpoint(1), streams.overlay.endpoint(2));
@@ -119,7 +120,7 @@ class ReplacedMemberTest {
                             .anyMatch(
                                     one -> one.to().equals(target) && one.text().contains(advice));
                 },
-                node.streams()::failures);
+                () -> StreamProbes.failures(node));
     }
 
     private static boolean echoes(int port) {

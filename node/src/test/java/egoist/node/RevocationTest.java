@@ -11,6 +11,7 @@ import egoist.node.rig.Loopback;
 import egoist.node.rig.ReceivedItems;
 import egoist.node.rig.StreamOverlay;
 import egoist.node.rig.TestService;
+import egoist.node.stream.StreamProbes;
 import egoist.node.wire.NodeRecord;
 import egoist.node.wire.Records;
 import egoist.node.wire.SignedRecord;
@@ -57,7 +58,7 @@ class RevocationTest {
         assertEquals(
                 List.of(),
                 from.streams().follow(StreamOverlay.rules("", port + " -> n0:7, " + port + "/udp -> n0:7", "nobody")));
-        overlay.await("the server's rules", Await.DEADLINE, () -> from.streams().isCarriedBy(server.id()));
+        overlay.await("the server's rules", Await.DEADLINE, () -> StreamProbes.isCarriedBy(from, server.id()));
         return port;
     }
 
@@ -127,7 +128,7 @@ class RevocationTest {
                     Await.DEADLINE,
                     () -> thief.links().isEmpty() && !thief.status().refusals().isEmpty());
             // A new stream fails at once if the thief has already dropped the server, and is otherwise refused there.
-            int failures = thief.streams().failures().size();
+            int failures = StreamProbes.failures(thief).size();
             long refused = server.traffic().rejected().getOrDefault("leg", 0L);
             try (SocketChannel again = SocketChannel.open()) {
                 again.configureBlocking(false); // a blocking connect would fail if the reset came first
@@ -135,7 +136,7 @@ class RevocationTest {
                 overlay.await(
                         "the refusal of a new stream",
                         Await.DEADLINE,
-                        () -> thief.streams().failures().size() > failures
+                        () -> StreamProbes.failures(thief).size() > failures
                                 || server.traffic().rejected().getOrDefault("leg", 0L) > refused);
             }
             ReceivedItems.publish(honest, "with the new key");

@@ -15,6 +15,7 @@ import egoist.node.identity.DenyList;
 import egoist.node.identity.Identity;
 import egoist.node.identity.OverlayKeys;
 import egoist.node.pubsub.NodeTopics;
+import egoist.node.pubsub.StoreProbes;
 import egoist.node.rig.Await;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
@@ -129,7 +130,7 @@ class PublishSubscribeTest {
         }
         ((NodeTopics) lone.node().topics()).session(NodeTopics.MQTT_SESSIONS + "recorder");
         publish("1\n2\n3\n".getBytes(UTF_8), "news --lines --durable").assertEnds(0, "");
-        ((NodeTopics) lone.node().topics()).sync().get();
+        StoreProbes.sync((NodeTopics) lone.node().topics()).get();
         assertTrue(consumers("", 0, "").matches("(?s).*\\Rrecorder +session +3 .*\\Rrecorder +mqtt-client +0 .*"));
         consumers("--end recordr", 1, "did you mean 'recorder'?");
         consumers("--end recorder", 1, "session:recorder mqtt-client:recorder");

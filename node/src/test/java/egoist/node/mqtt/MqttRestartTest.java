@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import egoist.node.NodeSettings;
 import egoist.node.files.SetupLock;
 import egoist.node.http.Token;
+import egoist.node.pubsub.StoreProbes;
 import egoist.node.rig.Await;
 import egoist.node.topic.MessageSettings;
 import egoist.protocol.PeerRecipe;
@@ -204,7 +205,7 @@ class MqttRestartTest {
         rig.awaitClients(0);
         RawClient writer =
                 rig.connect5("writer", "00").send("34 't' 0001 00 <a>").expect("50 0001");
-        rig.context.topics.sync().get();
+        StoreProbes.sync(rig.context.topics).get();
         Path file = rig.node.settings().dataDirectory().resolve("messages.db");
         Path away = Files.move(file, folder.resolve("away"));
         writer.send("34 't' 0002 00 <b>").expectStart("50 0002 80");
@@ -298,7 +299,7 @@ class MqttRestartTest {
         Thread test = Thread.currentThread();
         for (boolean held = false; !held; ) {
             CompletableFuture<Boolean> entered = new CompletableFuture<>();
-            var unused = rig.context.topics.sync().thenRun(() -> {
+            var unused = StoreProbes.sync(rig.context.topics).thenRun(() -> {
                 entered.complete(!Thread.currentThread().equals(test));
                 if (entered.join()) {
                     disk.join();

@@ -8,6 +8,7 @@ import egoist.node.Node;
 import egoist.node.NodeSettings;
 import egoist.node.pubsub.Draft;
 import egoist.node.pubsub.StoreConsumers;
+import egoist.node.pubsub.StoreProbes;
 import egoist.node.rig.Await;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.MessageSettings;
@@ -238,7 +239,7 @@ class MqttSessionTest extends OneServer {
     void aSessionThatAnOperatorEndsDisconnectsItsClientWhichThenGetsAGap() throws Exception {
         RawClient client = rig.resume("ended", false).subscribe("t", 1);
         StoreConsumers consumers = rig.context.topics.consumers();
-        rig.context.topics.sync().get();
+        StoreProbes.sync(rig.context.topics).get();
         consumers.end(List.of(StoreConsumers.find(consumers.list().get(), "ended")));
         rig.advance(Duration.ofSeconds(1));
         client.expectClosed();

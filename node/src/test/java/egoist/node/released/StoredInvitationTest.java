@@ -16,6 +16,7 @@ import egoist.node.fleet.TokenLinks;
 import egoist.node.rig.Await;
 import egoist.node.rig.Loopback;
 import egoist.node.rig.TestService;
+import egoist.node.stream.StreamProbes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -94,7 +95,7 @@ class StoredInvitationTest {
                         "listen=" + Loopback.freeEndpoint(),
                         "overlay.bootstrap=" + server,
                         "forward=" + forward + " -> server:80"))) {
-            Await.until("an echo", this::echoes, () -> laptop.streams().failures() + " " + first.members());
+            Await.until("an echo", this::echoes, () -> StreamProbes.failures(laptop) + " " + first.members());
         }
     }
 

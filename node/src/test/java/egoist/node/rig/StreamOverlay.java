@@ -3,6 +3,7 @@ package egoist.node.rig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import egoist.node.Node;
+import egoist.node.stream.StreamProbes;
 import egoist.node.stream.rule.StreamRules;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -69,7 +70,7 @@ public final class StreamOverlay implements AutoCloseable {
         overlay.await(
                 "news of what n" + number + " carries",
                 LONG,
-                () -> first.streams().isCarriedBy(node(number).id()));
+                () -> StreamProbes.isCarriedBy(first, node(number).id()));
     }
 
     public void follow(int number, StreamRules rules) {
@@ -88,7 +89,7 @@ public final class StreamOverlay implements AutoCloseable {
 
     /** Describes the route of the first member's recent streams to the member with that number. */
     String wayTo(int number) {
-        return node(1).streams().routeTo(node(number).id());
+        return StreamProbes.routeTo(node(1), node(number).id());
     }
 
     /**

@@ -67,7 +67,7 @@ class ExitAdmissionTest {
             int port = Loopback.freePort();
             laptop.streams().follow(StreamOverlay.rules("", port + " -> n1:7", "nobody"));
             overlay.await("joining", Await.DEADLINE, overlay::acquainted);
-            overlay.await("the rules", Await.DEADLINE, () -> laptop.streams().isCarriedBy(server.id()));
+            overlay.await("the rules", Await.DEADLINE, () -> StreamProbes.isCarriedBy(laptop, server.id()));
 
             try (Socket open = StreamOverlay.connect(port)) {
                 StreamOverlay.echoMillis(open);

@@ -41,7 +41,8 @@ class MemberShareTest {
         streams.overlay.await(
                 "the service",
                 Await.DEADLINE,
-                () -> streams.node(member).streams().isCarriedBy(streams.node(3).id()));
+                () -> StreamProbes.isCarriedBy(
+                        streams.node(member), streams.node(3).id()));
         for (int count = 0; ; count++) {
             try {
                 Socket socket = StreamOverlay.connect(port);

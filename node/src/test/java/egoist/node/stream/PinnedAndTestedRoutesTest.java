@@ -45,7 +45,7 @@ class PinnedAndTestedRoutesTest {
         Await.until(
                 what,
                 condition,
-                () -> net.node(1).streams().failures() + String.join("\n", List.copyOf(net.overlay.log)));
+                () -> StreamProbes.failures(net.node(1)) + String.join("\n", List.copyOf(net.overlay.log)));
     }
 
     private static boolean echoes(int port) {
@@ -61,7 +61,7 @@ class PinnedAndTestedRoutesTest {
         await(
                 failure,
                 () -> !echoes(port)
-                        && net.node(1).streams().failures().stream().anyMatch(one -> one.contains(failure)));
+                        && StreamProbes.failures(net.node(1)).stream().anyMatch(one -> one.contains(failure)));
     }
 
     @Test
@@ -135,6 +135,6 @@ class PinnedAndTestedRoutesTest {
         RouteTestResult.Route direct = test().routes().get(0);
         assertEquals("", direct.failure());
         assertTrue(direct.probes() > 0 && direct.rttMicros() >= 0 && direct.bytesPerSecondIn() >= 0, direct.toString());
-        await("the end of the test's streams", () -> net.node(1).streams().circuits() == 0);
+        await("the end of the test's streams", () -> StreamProbes.circuits(net.node(1)) == 0);
     }
 }

@@ -148,7 +148,7 @@ class PostgresStreamsTest {
     private static String way(StreamOverlay streams, String name) {
         return streams.overlay.nodes.stream()
                 .filter(node -> node.status().name().equals(name))
-                .map(node -> streams.node(1).streams().routeTo(node.id()))
+                .map(node -> StreamProbes.routeTo(streams.node(1), node.id()))
                 .findFirst()
                 .orElse("direct");
     }

@@ -113,7 +113,7 @@ class RelayedStreamsTest {
         relay(4);
         assertMovesTo(four, socket, () -> streams.overlay.crash(three));
         assertEquals(1, echo.served.get());
-        assertEquals(List.of(), streams.node(1).streams().failures());
+        assertEquals(List.of(), StreamProbes.failures(streams.node(1)));
     }
 
     @Test

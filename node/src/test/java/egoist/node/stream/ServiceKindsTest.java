@@ -87,7 +87,7 @@ class ServiceKindsTest {
     }
 
     private static String lastFailure() {
-        List<String> failures = streams.node(1).streams().failures();
+        List<String> failures = StreamProbes.failures(streams.node(1));
         return failures.isEmpty() ? "" : failures.get(failures.size() - 1);
     }
 

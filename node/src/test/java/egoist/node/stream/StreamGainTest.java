@@ -193,7 +193,7 @@ class StreamGainTest {
     /** Returns the number of members that the given node knows to accept streams, counting that node itself. */
     private static long carriers(LocalOverlay overlay, Node node) {
         return overlay.members().stream()
-                .filter(other -> other == node || node.streams().isCarriedBy(other.id()))
+                .filter(other -> other == node || StreamProbes.isCarriedBy(node, other.id()))
                 .count();
     }
 
@@ -242,7 +242,7 @@ class StreamGainTest {
             } catch (SocketException e) {
                 socket.close();
                 if (tries == TRIES) {
-                    throw new IOException(String.join("\n", from.streams().failures()), e);
+                    throw new IOException(String.join("\n", StreamProbes.failures(from)), e);
                 }
             }
         }

@@ -108,7 +108,7 @@ class StreamLoadTest {
                 one.get();
             }
             double seconds = (System.nanoTime() - began) / 1e9;
-            int circuits = streams.node(1).streams().circuits();
+            int circuits = StreamProbes.circuits(streams.node(1));
             System.out.printf(
                     Locale.ROOT,
                     "%d connections in %.1f s, %d circuits, %s%n",
@@ -116,7 +116,7 @@ class StreamLoadTest {
                     seconds,
                     circuits,
                     streams.node(1).carried().sums());
-            assertEquals(List.of(), streams.node(1).streams().failures());
+            assertEquals(List.of(), StreamProbes.failures(streams.node(1)));
             assertTrue(circuits <= 64, circuits + " circuits");
 
             began = System.nanoTime();

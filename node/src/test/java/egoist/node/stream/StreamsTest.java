@@ -85,8 +85,7 @@ class StreamsTest {
     }
 
     private static boolean allCircuitsAreIdle() {
-        return overlay.node(1).carried().sums().busyCircuits() == 0
-                && overlay.node(1).streams().circuits() > 0;
+        return overlay.node(1).carried().sums().busyCircuits() == 0 && StreamProbes.circuits(overlay.node(1)) > 0;
     }
 
     /**
@@ -235,7 +234,7 @@ class StreamsTest {
             overlay.overlay.await(
                     "news of n2",
                     StreamOverlay.LONG,
-                    () -> entry.streams().isCarriedBy(overlay.node(2).id()));
+                    () -> StreamProbes.isCarriedBy(entry, overlay.node(2).id()));
             try (Socket existing = StreamOverlay.connect(port)) {
                 StreamOverlay.echoMillis(existing);
                 busy.lock();
@@ -266,7 +265,7 @@ class StreamsTest {
     }
 
     private static String failures() {
-        return String.join("\n", overlay.node(1).streams().failures());
+        return String.join("\n", StreamProbes.failures(overlay.node(1)));
     }
 
     private static void assertReset(String to, String because) throws IOException, InterruptedException {
@@ -301,7 +300,8 @@ class StreamsTest {
             overlay.overlay.await(
                     "news that n3 carries nothing",
                     StreamOverlay.LONG,
-                    () -> !overlay.node(1).streams().isCarriedBy(overlay.node(3).id()));
+                    () -> !StreamProbes.isCarriedBy(
+                            overlay.node(1), overlay.node(3).id()));
             assertReset("n3:81", "n3 carries no streams");
         }
     }

@@ -58,7 +58,7 @@ class UdpForwardsTest {
         await(
                 failure,
                 () -> !UdpEcho.echoes(client, port, new byte[1])
-                        && net.node(1).streams().failures().contains(failure));
+                        && StreamProbes.failures(net.node(1)).contains(failure));
     }
 
     private List<CarriedFlows.Flow> flows(int node) {
@@ -181,8 +181,8 @@ class UdpForwardsTest {
             Await.until(
                     advice,
                     () -> !UdpEcho.echoes(client, port, new byte[1])
-                            && laptop.streams().failures().contains(advice),
-                    laptop.streams()::failures);
+                            && StreamProbes.failures(laptop).contains(advice),
+                    () -> StreamProbes.failures(laptop));
             open.streams().follow(StreamOverlay.rules("", "", "all"));
             awaitEcho(client, port, 2);
         }

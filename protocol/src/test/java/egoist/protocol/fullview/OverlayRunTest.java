@@ -16,6 +16,7 @@ import egoist.protocol.policy.KRandom;
 import egoist.protocol.policy.KRegular;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.bestresponse.HybridBestResponse;
+import egoist.protocol.policy.search.SwapSearch;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -101,7 +102,12 @@ class OverlayRunTest {
     }
 
     static List<WiringPolicy> policies() {
-        return List.of(new KRandom(), new KClosest(), new KRegular(), new HybridBestResponse(), new BestResponse());
+        return List.of(
+                new KRandom(),
+                new KClosest(),
+                new KRegular(),
+                new HybridBestResponse(2, List.of(), 0, SwapSearch::fast),
+                new BestResponse());
     }
 
     @ParameterizedTest

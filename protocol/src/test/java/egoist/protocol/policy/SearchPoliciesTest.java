@@ -134,7 +134,7 @@ class SearchPoliciesTest {
             int place = Arrays.binarySearch(members, problem.self());
             int next = members[(place + 1) % members.length];
             int previous = members[(place + members.length - 1) % members.length];
-            Wiring chosen = new HybridBestResponse().choose(problem);
+            Wiring chosen = new HybridBestResponse(2, List.of(), 0, SwapSearch::fast).choose(problem);
             if (problem.degree() >= 2) {
                 for (int neighbour : new int[] {next, previous}) {
                     boolean linkable = problem.linkCosts()[neighbour] != PathAlgebra.NO_LINK;

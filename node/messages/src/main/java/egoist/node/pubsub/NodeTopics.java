@@ -57,7 +57,7 @@ public final class NodeTopics implements Topics, SourceLag.Reporter, AutoCloseab
     private static final Pattern SESSION_NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
     private final MessageCounters counters = new MessageCounters();
-    private final TopicState state;
+    final TopicState state;
     private final StoreThread storeThread;
     private final Subscriptions subscriptions;
     private final Deliveries deliveries;
@@ -312,11 +312,6 @@ public final class NodeTopics implements Topics, SourceLag.Reporter, AutoCloseab
 
     public StoreConsumers consumers() {
         return state.consumers;
-    }
-
-    /** Returns a future that completes when all changes of sessions so far are on the disk. */
-    public CompletableFuture<Void> sync() {
-        return state.store.sync();
     }
 
     /** Returns the message database, which a server must wait for before it confirms a change. */

@@ -26,11 +26,11 @@ class SnapshotCacheTest {
             AlternativePaths.to(snapshot, 1 + asked % (NODES - 1));
             PathCosts.of(snapshot, "delay");
         }
-        assertEquals(1, overlay.drawn());
         assertEquals(3, first.searches(), "from the node itself, and from its two neighbours without it");
         node.wire(1, List.of(2, 7), 30_000);
-        assertNotSame(first, overlay.now());
-        assertEquals(2, overlay.drawn());
+        OverlaySnapshot second = overlay.now();
+        assertNotSame(first, second);
+        assertSame(second, overlay.now());
     }
 
     @Test

@@ -16,7 +16,6 @@ public final class SnapshotCache {
     private final NodeView view;
     private @Nullable Known known;
     private @Nullable OverlaySnapshot snapshot;
-    private long drawn;
 
     /**
      * The members, links and announcements from which a snapshot was computed. The node returns the same list objects
@@ -38,12 +37,6 @@ public final class SnapshotCache {
         OverlaySnapshot fresh = OverlaySnapshot.of(view.status(), now.members, now.database, now.links);
         known = now;
         snapshot = fresh;
-        drawn++;
         return fresh;
-    }
-
-    /** Returns how many snapshots have been computed. */
-    synchronized long drawn() {
-        return drawn;
     }
 }

@@ -6,8 +6,6 @@ import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
 import egoist.node.runtime.NodeThreads;
 import egoist.node.stream.route.LinkGraph;
-import egoist.node.stream.route.Route;
-import egoist.node.stream.route.RouteChoice;
 import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.Forward;
 import egoist.node.stream.rule.Protocol;
@@ -52,14 +50,14 @@ public final class Streams implements AutoCloseable {
     /** The file in the data directory that records which member each name refers to. */
     private static final String NAMES = "names";
 
-    private final StreamContext context;
-    private final CoreLock core = new CoreLock();
+    final StreamContext context;
+    final CoreLock core = new CoreLock();
     private final StreamMemory memory = new StreamMemory(Runtime.getRuntime().maxMemory());
     private final WriterPool writers;
-    private final StreamRegistry registry;
+    final StreamRegistry registry;
     private final MemberNames names;
     private final NodeOverlay overlay;
-    private final EntryStreams entries;
+    final EntryStreams entries;
     private final InboundCircuits inbound;
     private final OutboundStreams outbound;
     private final Proxy proxy;
@@ -326,22 +324,6 @@ public final class Streams implements AutoCloseable {
         return names.problem(word);
     }
 
-    /** Returns whether that member advertises that it exposes services. */
-    public boolean isCarriedBy(GlobalId member) {
-        return (context.hops().carriedBy(member) & HopConnections.EXITS) != 0;
-    }
-
-    /** Returns the route of new streams to that member: {@code direct}, or {@code by n7}. */
-    public String routeTo(GlobalId member) {
-        Route detour = core.call(entries::detours).get(member);
-        if (detour != null) {
-            return "by " + context.labels(detour.relays());
-        }
-        RouteChoice choice = core.call(entries::choices).get(member);
-        GlobalId relay = choice == null ? null : choice.current().relay();
-        return relay == null ? "direct" : "by " + context.label(relay);
-    }
-
     /** Returns a snapshot of the open streams, the routes in use and the totals. */
     public Carried now() {
         return NearestRelays.of(nowWithPaths());
@@ -379,20 +361,6 @@ public final class Streams implements AutoCloseable {
      */
     public boolean forgetName(String name) throws IOException {
         return names.forget(name);
-    }
-
-    /**
-     * Returns the number of encrypted connections (circuits) that this node has opened for streams and still holds.
-     */
-    int circuits() {
-        return core.call(entries::circuits);
-    }
-
-    /** Returns the latest failures as text, oldest first. */
-    public List<String> failures() {
-        return registry.failures().stream()
-                .map(one -> one.reason() + ": " + one.text())
-                .toList();
     }
 
     /**

@@ -25,11 +25,6 @@ public final class HybridBestResponse implements WiringPolicy, PolicyHints, Seek
     private final SearchRule rule;
     private final ThreadLocal<SwapSearch> search;
 
-    /** Creates the policy with two donated links, which form one ring in order of id. */
-    public HybridBestResponse() {
-        this(2, List.of(), 0, SwapSearch::fast);
-    }
-
     /**
      * @param donated number of donated links (k2), even and at least 2; a peer with fewer links donates all of them
      * @param offsets for each of the {@code donated / 2} rings, the distance to the neighbour in the order of members,

@@ -51,12 +51,18 @@ public final class FloodWorkload implements Underlay, LinkCosts {
     private static final int LATENCIES = 200;
 
     private final int peers;
-    private final int degree;
-    private final long startMicros;
-    private final int[] neighbours;
-    private final int[] latencyMicros;
-    private final int[] phaseMicros;
     private final Setting setting;
+    final int degree;
+    final long startMicros;
+
+    /** The far end of each link: the k links of peer 0 in the order drawn, then those of peer 1, and so on. */
+    final int[] neighbours;
+
+    /** The latency of each of these links. */
+    final int[] latencyMicros;
+
+    /** The time of each peer's first announcement, relative to {@link #startMicros}. */
+    final int[] phaseMicros;
 
     /**
      * Creates the standard workload.
@@ -133,34 +139,9 @@ public final class FloodWorkload implements Underlay, LinkCosts {
         return peers;
     }
 
-    /** Returns a peer's neighbour number {@code index}, from 0 to k - 1 in the order drawn. */
-    int neighbour(int peer, int index) {
-        return neighbours[peer * degree + index];
-    }
-
-    /** Returns the latency of the link to a peer's neighbour number {@code index}. */
-    int latencyMicros(int peer, int index) {
-        return latencyMicros[peer * degree + index];
-    }
-
-    /** Returns the time of a peer's first announcement, relative to {@link #startMicros()}. */
-    public int phaseMicros(int peer) {
-        return phaseMicros[peer];
-    }
-
     /** Returns the neighbours of a peer. */
     Wiring wiring(int peer) {
         return Wiring.of(Arrays.copyOfRange(neighbours, peer * degree, (peer + 1) * degree));
-    }
-
-    /** Returns k, the number of links per peer. */
-    int degree() {
-        return degree;
-    }
-
-    /** Returns the virtual time at which the first announcement period starts. */
-    public long startMicros() {
-        return startMicros;
     }
 
     /** Returns the inputs for a {@link Simulator} that runs this workload. */

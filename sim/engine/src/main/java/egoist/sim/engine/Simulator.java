@@ -73,10 +73,10 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     private final WiringPolicy policy;
     private final GroupConfigs groupConfigs;
 
-    private final EventQueue queue;
+    final EventQueue queue;
     private final TraceHash trace;
-    private final Population population;
-    private final Delivery delivery;
+    final Population population;
+    final Delivery delivery;
     private final @Nullable MessageTransport spreading;
     private final ChurnDriver churnDriver;
     private final DecisionTickets tickets;
@@ -427,15 +427,6 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     }
 
     /**
-     * Returns the running instance of a peer, which is created anew at each join, or null if the peer is offline or
-     * has a partial view. The caller must not modify it.
-     */
-    @Nullable
-    Peer peer(int id) {
-        return population.peer(id);
-    }
-
-    /**
      * Returns the running instance of an online peer with a full view. The caller must not modify it.
      *
      * @throws IllegalStateException if the peer is offline or has a partial view
@@ -539,31 +530,6 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     @Override
     public long messages() {
         return delivery.messages();
-    }
-
-    /** Returns the number of duplicate announcements dropped on arrival. */
-    long repeats() {
-        return delivery.repeats();
-    }
-
-    /** Returns the number of messages that arrived at an offline peer. */
-    long strays() {
-        return delivery.strays();
-    }
-
-    /** Returns the number of queued events. */
-    long pendingEvents() {
-        return queue.size();
-    }
-
-    /** Returns the number of queued message copies. */
-    long pendingMessages() {
-        return delivery.pendingMessages();
-    }
-
-    /** Returns the number of distinct messages in flight. */
-    int liveMessages() {
-        return delivery.liveMessages();
     }
 
     /** Returns a fingerprint of the run so far; see {@link TraceHash}. */

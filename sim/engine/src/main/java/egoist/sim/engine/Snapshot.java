@@ -128,7 +128,7 @@ public final class Snapshot<T> {
      * Lists the classes that a saved simulation may contain. A policy's {@link Memory} class must be nested in the
      * policy.
      */
-    private GraphTypes types() {
+    GraphTypes types() {
         List<Class<?>> memories = new ArrayList<>(List.of(Observations.class));
         WiringPolicy policy = setting.config().policy();
         for (WiringPolicy part : MixedPolicy.parts(policy)) {
@@ -153,13 +153,5 @@ public final class Snapshot<T> {
                 .stand(AnnouncementStore.class, List.of(AnnouncementArray.class, LinkStateTable.Row.class))
                 .stand(Object.class, List.of(seenType))
                 .from(Moment.class, Peer.class);
-    }
-
-    /**
-     * Describes the saved classes and their fields. Versions can exchange snapshots only if their descriptions are
-     * equal.
-     */
-    String structure() {
-        return types().structure();
     }
 }

@@ -15,12 +15,12 @@ final class BoundedMemory implements Invariant {
     @Override
     public void check(Simulator simulator, int peer) {
         long most = (long) MESSAGES * simulator.peers() * simulator.peers();
-        long control = simulator.pendingEvents() - simulator.pendingMessages();
+        long control = simulator.queue.size() - simulator.delivery.pendingMessages();
         if (control > WAKE_UPS * (simulator.peers() + 1L)
-                || simulator.pendingMessages() > most
-                || simulator.liveMessages() > most) {
-            fail("at " + simulator.nowMicros() + " us " + control + " wake-ups, " + simulator.pendingMessages()
-                    + " copies of " + simulator.liveMessages() + " messages pend among " + simulator.peers()
+                || simulator.delivery.pendingMessages() > most
+                || simulator.delivery.liveMessages() > most) {
+            fail("at " + simulator.nowMicros() + " us " + control + " wake-ups, " + simulator.delivery.pendingMessages()
+                    + " copies of " + simulator.delivery.liveMessages() + " messages pend among " + simulator.peers()
                     + " peers");
         }
     }

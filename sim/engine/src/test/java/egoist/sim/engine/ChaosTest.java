@@ -188,10 +188,10 @@ class ChaosTest {
         boolean first = true;
         for (int peer = 0; peer < simulator.peers(); peer++) {
             if (simulator.present(peer)) {
-                if (simulator.peer(peer).status().announced() != simulator.presentPeers()) {
+                if (simulator.population.peer(peer).status().announced() != simulator.presentPeers()) {
                     return false;
                 }
-                long its = simulator.peer(peer).status().digest();
+                long its = simulator.population.peer(peer).status().digest();
                 if (!first && its != digest) {
                     return false;
                 }
@@ -209,9 +209,10 @@ class ChaosTest {
                 text.append(" peer ")
                         .append(peer)
                         .append(" has ")
-                        .append(simulator.peer(peer).status().announced())
+                        .append(simulator.population.peer(peer).status().announced())
                         .append(" at ")
-                        .append(Long.toHexString(simulator.peer(peer).status().digest()));
+                        .append(Long.toHexString(
+                                simulator.population.peer(peer).status().digest()));
             }
         }
         return text.toString();
@@ -225,7 +226,8 @@ class ChaosTest {
         int peers = simulator.peers();
         int[][] nextHops = new int[peers][];
         for (int peer = 0; peer < peers; peer++) {
-            nextHops[peer] = simulator.present(peer) ? nextHops(view(simulator.peer(peer), peers), peer) : new int[0];
+            nextHops[peer] =
+                    simulator.present(peer) ? nextHops(view(simulator.population.peer(peer), peers), peer) : new int[0];
         }
         for (int source = 0; source < peers; source++) {
             for (int target = 0; target < peers && nextHops[source].length > 0; target++) {

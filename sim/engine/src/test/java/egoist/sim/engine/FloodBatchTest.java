@@ -44,10 +44,10 @@ class FloodBatchTest {
         Delays delays = new Delays(workload, leastMicros, stepMicros);
         try (Simulator plain = simulator(delays, false);
                 Simulator quick = simulator(delays, true)) {
-            plain.run(workload.startMicros() + seconds * SECOND);
-            quick.run(workload.startMicros() + seconds * SECOND);
+            plain.run(workload.startMicros + seconds * SECOND);
+            quick.run(workload.startMicros + seconds * SECOND);
             assertEquals(plain.traceHash(), quick.traceHash(), what);
-            assertEquals(plain.repeats(), quick.repeats(), what);
+            assertEquals(plain.delivery.repeats(), quick.delivery.repeats(), what);
             assertEquals(TwoEngines.state(plain), TwoEngines.state(quick), what);
             assertTrue(4 * quick.state().delivery().batchedEvents() > quick.events(), "batches took part");
         }

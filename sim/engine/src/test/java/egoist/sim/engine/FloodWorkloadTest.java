@@ -16,15 +16,15 @@ class FloodWorkloadTest {
     @Test
     void theGeneratorGivesTheExpectedFirstValues() {
         FloodWorkload hundred = new FloodWorkload(100, false);
-        assertEquals(18_451_000, hundred.phaseMicros(0));
-        assertEquals(6_215_000, hundred.phaseMicros(1));
+        assertEquals(18_451_000, hundred.phaseMicros[0]);
+        assertEquals(6_215_000, hundred.phaseMicros[1]);
         int[] neighbours = {53, 35, 97, 63, 24};
         int[] millis = {172, 166, 183, 148, 134};
         for (int i = 0; i < FloodWorkload.DEGREE; i++) {
-            assertEquals(neighbours[i], hundred.neighbour(0, i));
-            assertEquals(1000 * millis[i], hundred.latencyMicros(0, i));
+            assertEquals(neighbours[i], hundred.neighbours[i]);
+            assertEquals(1000 * millis[i], hundred.latencyMicros[i]);
         }
-        assertEquals(953, new FloodWorkload(1000, false).neighbour(0, 0));
+        assertEquals(953, new FloodWorkload(1000, false).neighbours[0]);
     }
 
     /** Derives the published message counts of the flood workload from shortest paths, without any simulator. */
@@ -62,7 +62,7 @@ class FloodWorkloadTest {
         FloodWorkload workload = new FloodWorkload(60, 3, state, 7 * SECOND, true);
         try (Simulator simulator = workload.simulator()) {
             long before = simulator.messages();
-            simulator.run(workload.startMicros() + 90 * SECOND);
+            simulator.run(workload.startMicros + 90 * SECOND);
             assertEquals(delivered(workload, 90 * SECOND), simulator.messages() - before, "state " + state);
         }
     }
@@ -83,8 +83,10 @@ class FloodWorkloadTest {
         for (int origin = 0; origin < workload.peers(); origin++) {
             long[] distance = distances(workload, origin);
             for (int peer = 0; peer < workload.peers(); peer++) {
-                for (int link = 0; link < workload.degree(); link++) {
-                    long first = workload.phaseMicros(origin) + distance[peer] + workload.latencyMicros(peer, link);
+                for (int link = 0; link < workload.degree; link++) {
+                    long first = workload.phaseMicros[origin]
+                            + distance[peer]
+                            + workload.latencyMicros[peer * workload.degree + link];
                     if (distance[peer] != Long.MAX_VALUE && first < untilMicros) {
                         count += (untilMicros - 1 - first) / FloodWorkload.PERIOD_MICROS + 1;
                     }
@@ -106,9 +108,9 @@ class FloodWorkloadTest {
             if (next[0] > distance[peer]) {
                 continue;
             }
-            for (int link = 0; link < workload.degree(); link++) {
-                int to = workload.neighbour(peer, link);
-                long through = next[0] + workload.latencyMicros(peer, link);
+            for (int link = 0; link < workload.degree; link++) {
+                int to = workload.neighbours[peer * workload.degree + link];
+                long through = next[0] + workload.latencyMicros[peer * workload.degree + link];
                 if (through < distance[to]) {
                     distance[to] = through;
                     queue.add(new long[] {through, to});

@@ -31,7 +31,7 @@ final class FreshAnnouncements implements Invariant {
             return;
         }
         trace = simulator.traceHash();
-        Peer peer = simulator.peer(id);
+        Peer peer = simulator.population.peer(id);
         if (incarnations[id] != peer) {
             incarnations[id] = peer;
             newest[id] = new Announcement[incarnations.length];

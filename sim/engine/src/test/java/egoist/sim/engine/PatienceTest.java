@@ -39,14 +39,14 @@ class PatienceTest {
                     (now, seen) -> {
                         for (int peer = 0; peer < PEERS; peer++) {
                             int its = seen.present(peer)
-                                    ? seen.peer(peer).status().patience()
+                                    ? seen.population.peer(peer).status().patience()
                                     : 1;
                             patient[0] = peer == SLOW ? Math.max(patient[0], its) : patient[0];
                             patient[1] += peer != SLOW && its > 1 ? 1 : 0;
                         }
                     },
                     () -> false);
-            return new Seen(simulator.peer(SLOW).status(), patient[0], patient[1], simulator.traceHash());
+            return new Seen(simulator.population.peer(SLOW).status(), patient[0], patient[1], simulator.traceHash());
         }
     }
 

@@ -49,14 +49,18 @@ class SimulatorTest {
                 assertEquals(DEGREE, overlay.degree(peer));
                 int neighbour = simulator.wiring(peer).neighbour(0);
                 assertEquals(plane.cost(peer, neighbour, 0), overlay.cost(peer, neighbour));
-                assertEquals(PEERS, simulator.peer(peer).status().members().length, "seed " + seed + ", peer " + peer);
-                assertEquals(PEERS, simulator.peer(peer).status().announced(), "seed " + seed + ", peer " + peer);
+                assertEquals(
+                        PEERS,
+                        simulator.population.peer(peer).status().members().length,
+                        "seed " + seed + ", peer " + peer);
+                assertEquals(
+                        PEERS, simulator.population.peer(peer).status().announced(), "seed " + seed + ", peer " + peer);
             }
             assertTrue(simulator.bits(Message.Kind.ANNOUNCEMENT) > 0);
             assertTrue(simulator.traffic().forwardedBits(Message.Kind.ANNOUNCEMENT)
                     > simulator.traffic().originatedBits(Message.Kind.ANNOUNCEMENT));
             assertEquals(0, simulator.traffic().forwardedBits(Message.Kind.PING));
-            assertTrue(simulator.repeats() > 0 && simulator.repeats() < simulator.messages());
+            assertTrue(simulator.delivery.repeats() > 0 && simulator.delivery.repeats() < simulator.messages());
             assertTrue(simulator.events() < simulator.messages());
         }
     }
@@ -137,7 +141,7 @@ class SimulatorTest {
             simulator.run(41 * SECOND);
             assertFalse(simulator.present(6), "its first event is a join");
             assertEquals(PEERS - 3, simulator.presentPeers());
-            assertNull(simulator.peer(4));
+            assertNull(simulator.population.peer(4));
             assertEquals(Wiring.EMPTY, simulator.wiring(5));
             simulator.run(79 * SECOND);
             assertEquals(PEERS - 2, simulator.presentPeers());
@@ -145,11 +149,11 @@ class SimulatorTest {
                 assertFalse(simulator.wiring(peer).contains(4), "peer " + peer);
                 assertFalse(simulator.wiring(peer).contains(5), "peer " + peer);
             }
-            assertTrue(simulator.strays() > 0);
+            assertTrue(simulator.delivery.strays() > 0);
             simulator.run(140 * SECOND);
             assertEquals(PEERS, simulator.presentPeers());
             for (int peer = 0; peer < PEERS; peer++) {
-                assertEquals(PEERS, simulator.peer(peer).status().announced(), "peer " + peer);
+                assertEquals(PEERS, simulator.population.peer(peer).status().announced(), "peer " + peer);
             }
         }
     }
@@ -170,7 +174,7 @@ class SimulatorTest {
         try (Simulator simulator = simulator(plane, 1, OPTIONS.withChurn(churn).withDecision(3 * SECOND))) {
             simulator.run(180 * SECOND);
             assertEquals(PEERS, simulator.presentPeers());
-            long wakeUps = simulator.pendingEvents() - simulator.pendingMessages();
+            long wakeUps = simulator.queue.size() - simulator.delivery.pendingMessages();
             assertTrue(wakeUps <= (Timer.values().length + 1) * (PEERS + 1), wakeUps + " wake-ups and decisions");
         }
     }

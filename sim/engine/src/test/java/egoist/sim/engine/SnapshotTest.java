@@ -363,11 +363,11 @@ class SnapshotTest {
         assertEquals(expected.traceHash(), copy.traceHash(), where);
         assertEquals(expected.events(), copy.events(), where);
         assertEquals(expected.messages(), copy.messages(), where);
-        assertEquals(expected.repeats(), copy.repeats(), where);
-        assertEquals(expected.strays(), copy.strays(), where);
-        assertEquals(expected.pendingEvents(), copy.pendingEvents(), where);
-        assertEquals(expected.pendingMessages(), copy.pendingMessages(), where);
-        assertEquals(expected.liveMessages(), copy.liveMessages(), where);
+        assertEquals(expected.delivery.repeats(), copy.delivery.repeats(), where);
+        assertEquals(expected.delivery.strays(), copy.delivery.strays(), where);
+        assertEquals(expected.queue.size(), copy.queue.size(), where);
+        assertEquals(expected.delivery.pendingMessages(), copy.delivery.pendingMessages(), where);
+        assertEquals(expected.delivery.liveMessages(), copy.delivery.liveMessages(), where);
         assertEquals(expected.traffic().bits(), copy.traffic().bits(), where);
         assertEquals(expected.linksChanged(), copy.linksChanged(), where);
         for (int peer = 0; peer < PEERS; peer++) {
@@ -375,8 +375,8 @@ class SnapshotTest {
             assertEquals(expected.present(peer), copy.present(peer), where);
             if (expected.present(peer)) {
                 assertEquals(
-                        expected.peer(peer).status().counts(),
-                        copy.peer(peer).status().counts(),
+                        expected.population.peer(peer).status().counts(),
+                        copy.population.peer(peer).status().counts(),
                         where);
             }
         }
@@ -414,7 +414,9 @@ class SnapshotTest {
 
     @Test
     void theStructureListsThePeersFields() {
-        String structure = new Snapshot<>(setting("best-response", 1, 1), TraceHash.class).structure();
+        String structure = new Snapshot<>(setting("best-response", 1, 1), TraceHash.class)
+                .types()
+                .structure();
         assertTrue(structure.contains("egoist.protocol.fullview.Rewirer\n"), structure);
         assertTrue(structure.contains("  kept egoist.protocol.message.Announcement[]\n"), structure);
     }

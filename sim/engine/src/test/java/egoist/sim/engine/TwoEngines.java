@@ -259,8 +259,8 @@ record TwoEngines(
         StringBuilder text = new StringBuilder();
         text.append("trace ").append(Long.toHexString(simulator.traceHash())).append('\n');
         for (int peer = 0; peer < simulator.peers(); peer++) {
-            if (simulator.peer(peer) != null) {
-                append(text, simulator.peer(peer).status());
+            if (simulator.population.peer(peer) != null) {
+                append(text, simulator.population.peer(peer).status());
                 text.append(" costs");
                 for (int to = 0; to < simulator.peers(); to++) {
                     text.append(' ').append(simulator.life(peer).linkCost(to));
@@ -270,7 +270,7 @@ record TwoEngines(
         }
         Traffic traffic = simulator.traffic();
         text.append("bits ").append(traffic.bits()).append(" messages ").append(traffic.messages());
-        text.append(" arrived ").append(simulator.messages()).append(" strays ").append(simulator.strays());
+        text.append(" arrived ").append(simulator.messages()).append(" strays ").append(simulator.delivery.strays());
         return text.append('\n').toString();
     }
 

@@ -48,7 +48,7 @@ class WideIdsTest {
         try (Simulator simulator = simulator("partial", SimulatorOptions.DEFAULT.withChurn(joins))) {
             simulator.run(65 * SECOND);
             assertEquals(online.length, simulator.presentPeers());
-            assertEquals(0, simulator.strays());
+            assertEquals(0, simulator.delivery.strays());
             assertTrue(new StrongConnectivity().stronglyConnected(simulator.overlay(), online));
         }
         assertThrows(IllegalArgumentException.class, () -> simulator("full", SimulatorOptions.DEFAULT));

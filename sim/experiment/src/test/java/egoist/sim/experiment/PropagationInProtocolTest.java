@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.Timer;
 import egoist.protocol.message.Announcement;
 import egoist.sim.application.ApplicationContext;
 import egoist.sim.application.propagation.EveryCopy;
@@ -72,12 +73,12 @@ class PropagationInProtocolTest {
                 for (int origin = 0; origin < PEERS; origin++) {
                     if (arrivals[origin][peer] == PropagationResult.NEVER
                             && now.life(peer).announcement(origin) != known[peer][origin]) {
-                        long started = workload.startMicros() + workload.phaseMicros(origin);
+                        long started = workload.wakeMicros(origin, Timer.ANNOUNCE, 0);
                         arrivals[origin][peer] = now.nowMicros() - started;
                     }
                 }
             });
-            simulator.run(workload.startMicros() + FloodWorkload.PERIOD_MICROS + 5_000_000);
+            simulator.run(FloodWorkload.START_MICROS + FloodWorkload.PERIOD_MICROS + 5_000_000);
             FirstArrivals computed =
                     new FirstArrivals(simulator.overlay(), workload, simulator.nowMicros(), BARE, SendingOrder.BY_ID);
             for (int origin = 0; origin < PEERS; origin++) {

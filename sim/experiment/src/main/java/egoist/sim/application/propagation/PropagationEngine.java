@@ -12,9 +12,6 @@ import egoist.sim.network.transfer.SendingModel;
 import egoist.sim.network.transfer.SendingSettings;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
-import java.util.List;
-import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +43,7 @@ final class PropagationEngine {
      * Whether nothing that is sent later can delay a copy. Its arrival is then computed without the model, and needs an
      * event only if it is the earliest so far, as in Dijkstra's algorithm.
      */
-    private final boolean predictable;
+    final boolean predictable;
 
     private final PiecedMessage.@Nullable Setup pieced;
 
@@ -109,23 +106,7 @@ final class PropagationEngine {
         return pieced != null ? new PiecedMessage(pieced, launch, queues) : new Message(launch, null, queues);
     }
 
-    /**
-     * Returns the same as {@link #from} for each source, but advances the messages in step, so that the times at which
-     * the links are asked never decrease, as a test against the simulator needs. The forwarder must not have pieces.
-     */
-    PropagationResult[] inStep(int[] sources, long startMicros) {
-        List<Message> messages = Arrays.stream(sources)
-                .mapToObj(source -> message(source, startMicros, !predictable))
-                .toList();
-        PriorityQueue<Message> due = new PriorityQueue<>(Comparator.comparingLong(Message::nextMicros));
-        due.addAll(messages);
-        for (Message next = due.poll(); next != null && next.advance(); next = due.poll()) {
-            due.add(next);
-        }
-        return messages.stream().map(Message::spread).toArray(PropagationResult[]::new);
-    }
-
-    private Message message(int source, long startMicros, boolean byModel) {
+    Message message(int source, long startMicros, boolean byModel) {
         Message message =
                 new Message(Launch.alone(source, startMicros), byModel ? new SendingModel<>(settings) : null, null);
         message.publish();
@@ -133,7 +114,7 @@ final class PropagationEngine {
     }
 
     /** The state of one message at all peers. */
-    private final class Message extends Flight {
+    final class Message extends Flight {
         private final int source;
         private final @Nullable SendingModel<Chunk> model;
         /** The queues that carry its copies, if it shares the links with other messages. */
@@ -248,7 +229,7 @@ final class PropagationEngine {
             }
         }
 
-        private long nextMicros() {
+        long nextMicros() {
             return Math.min(tasks.firstMicros(), model == null ? PropagationResult.NEVER : model.nextMicros());
         }
 

@@ -1,7 +1,11 @@
 package egoist.sim.application.propagation;
 
+import egoist.sim.application.propagation.PropagationEngine.Message;
 import egoist.sim.engine.Carriage;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
 
 /**
  * Floods messages through a changing overlay with the {@link PropagationEngine}. They do not delay each other.
@@ -18,9 +22,15 @@ public final class EveryCopy {
      * peer. The times at which the carriage is asked never decrease.
      */
     public PropagationResult[] from(int[] sources, long startMicros) {
-        return Arrays.stream(engine.inStep(sources, startMicros))
-                .map(EveryCopy::onlyCopies)
-                .toArray(PropagationResult[]::new);
+        List<Message> messages = Arrays.stream(sources)
+                .mapToObj(source -> engine.message(source, startMicros, !engine.predictable))
+                .toList();
+        PriorityQueue<Message> due = new PriorityQueue<>(Comparator.comparingLong(Message::nextMicros));
+        due.addAll(messages);
+        for (Message next = due.poll(); next != null && next.advance(); next = due.poll()) {
+            due.add(next);
+        }
+        return messages.stream().map(Message::spread).map(EveryCopy::onlyCopies).toArray(PropagationResult[]::new);
     }
 
     /** Returns an engine that is limited only by the transmission times of {@code relaying}. */
