@@ -105,6 +105,18 @@ class HabitsTest {
     }
 
     @Test
+    void configNeedsNoShow(@TempDir Path folder) throws Exception {
+        String file = Files.writeString(folder.resolve("s.yaml"), "peers: 6\nk: 2\npolicies: [k-random]\n")
+                .toString();
+        Run shown = egoist("config", "show", file, "--origin").expect(0);
+        assertEquals(shown, egoist("config", file, "--origin"));
+        assertEquals(shown, egoist("config", "--origin", file));
+        assertTrue(egoist("config").expect(0).out().contains("[show] FILE"));
+        assertTrue(egoist("config", "--help").expect(0).out().contains("[show] FILE"));
+        egoist("config", folder + "/none.yaml").expect(ExitCodes.USAGE);
+    }
+
+    @Test
     void theOverviewHasOneLineForEveryCommand() {
         List<String> listed = egoist("--help")
                 .out()
