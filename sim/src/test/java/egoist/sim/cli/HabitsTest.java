@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.ExitCodes;
 import egoist.sim.scenario.ScenarioCodes;
+import egoist.sim.scenario.ScenarioRegistries;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -114,6 +115,17 @@ class HabitsTest {
         assertTrue(egoist("config").expect(0).out().contains("[show] FILE"));
         assertTrue(egoist("config", "--help").expect(0).out().contains("[show] FILE"));
         egoist("config", folder + "/none.yaml").expect(ExitCodes.USAGE);
+    }
+
+    @Test
+    void theShortListHasThePoliciesOfTheReadme() throws Exception {
+        String readme = Files.readString(Path.of("../README.md"));
+        List<String> used = ScenarioRegistries.standard().policies().names().stream()
+                .filter(name -> readme.contains("`" + name + "`"))
+                .toList();
+        assertFalse(used.isEmpty());
+        String described = egoist("list", "policies").out().split("Further policies", -1)[0];
+        used.forEach(name -> assertTrue(described.lines().anyMatch(line -> line.startsWith(name + " ")), name));
     }
 
     @Test

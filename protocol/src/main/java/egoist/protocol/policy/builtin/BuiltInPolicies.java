@@ -89,7 +89,7 @@ public final class BuiltInPolicies {
                             p -> bestResponse(0, 0, p))
                     .add(
                             "balanced-best-response",
-                            "best response that avoids busy peers while there are others;"
+                            "best response that avoids busy peers where it can;"
                                     + " links carry traffic in both directions",
                             LimitedLinks.with(BalancedLinks.BUSY_AT, IMPLEMENTATION, CountedHops.VALIDATION),
                             BuiltInPolicies::balanced)

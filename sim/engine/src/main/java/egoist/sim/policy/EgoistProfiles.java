@@ -68,6 +68,7 @@ final class EgoistProfiles {
                         .decision(Decision.EXACT),
                 profile("best-response-one-swap", "the EGOIST client of 2009", Knowledge.LINK_STATE, "None known.")
                         .style(20)
+                        .has(Trait.LISTED_FIRST)
                         .decision(Decision.EXACT)
                         .referenceRank(3),
                 profile(

@@ -124,6 +124,7 @@ final class PublishedProfiles {
                                         + " all others are full too, whereas Bitcoin Core evicts an inbound peer. Two peers may draw each other as initial "
                                         + "neighbours, and then share one link.")
                         .style(29)
+                        .has(Trait.LISTED_FIRST)
                         .color("#5533ff"),
                 profile(
                                 "cardano",
