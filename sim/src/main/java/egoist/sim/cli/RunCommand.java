@@ -253,13 +253,7 @@ final class RunCommand implements Callable<Integer> {
                     .map(job.keys()::key)
                     .map(folder.store()::checkpoint)
                     .anyMatch(Files::exists);
-            messages.introduce(
-                    job.sweep(),
-                    job.simulations().size(),
-                    folder.known(job.simulations()),
-                    earlier && !resumes,
-                    engine.place(),
-                    job.directory());
+            messages.introduce(job, folder.known(job.simulations()), earlier && !resumes, engine.place());
             messages.announce(before);
             engine.prepare(job, folder.store(), messages::info);
             if (!kept.isEmpty()) {

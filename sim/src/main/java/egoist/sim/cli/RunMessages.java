@@ -20,6 +20,8 @@ import egoist.sim.result.Note;
 import egoist.sim.run.DryRun;
 import egoist.sim.run.RepeatedSeriesNotes;
 import egoist.sim.run.RunFolder;
+import egoist.sim.run.RunJob;
+import egoist.sim.run.RunOutline;
 import egoist.sim.run.SlowSettingNotes;
 import egoist.sim.run.SweepRun;
 import egoist.sim.run.live.LiveNotes;
@@ -118,7 +120,10 @@ final class RunMessages {
      * @param earlier whether the folder contains results of an earlier run, and no checkpoint to resume from
      * @param place where the simulations run, such as {@code on 4 threads}
      */
-    void introduce(Sweep sweep, int simulations, int known, boolean earlier, String place, Path directory) {
+    void introduce(RunJob job, int known, boolean earlier, String place) {
+        Sweep sweep = job.sweep();
+        Path directory = job.directory();
+        int simulations = job.simulations().size();
         Scenario scenario = sweep.base();
         if (terse) {
             sweep.data()
@@ -129,6 +134,7 @@ final class RunMessages {
             notes(sweep).forEach(this::info);
             return;
         }
+        info(scenario.name() + ": " + RunOutline.of(job.grid(), job.simulations()));
         if (known > 0) {
             info(
                     simulations == 1
@@ -138,8 +144,8 @@ final class RunMessages {
         } else if (earlier) {
             info("replacing the results of an earlier run in " + directory);
         }
-        info("egoist " + Version.text() + " (commit " + Version.commit() + "), scenario " + scenario.name() + ", seed "
-                + scenario.seed() + ", " + simulations(simulations) + " " + place);
+        info("egoist " + Version.text() + " (commit " + Version.commit() + "), seed " + scenario.seed() + ", "
+                + simulations(simulations) + " " + place);
         data(sweep).forEach(this::info);
         notes(sweep).forEach(this::info);
     }

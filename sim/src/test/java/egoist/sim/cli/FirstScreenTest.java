@@ -11,6 +11,8 @@ import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.Note;
 import egoist.sim.result.NoteKind;
 import egoist.sim.result.StoredNotes;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,6 +20,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a terminal shows of the quickstart, which has fewer peers and seeds here. */
 @Tag("slow")
@@ -48,9 +52,9 @@ class FirstScreenTest {
 
     @BeforeAll
     static void run() {
-        // A slow machine adds lines of progress. A resumed run has none, and differs only by its first sentence.
+        // A slow machine adds lines of progress. A resumed run has none, and differs only by one sentence.
         Run.egoist(quickstart()).expect(0);
-        screen = shown(80, quickstart()).replaceFirst("(?s)^70 of 70 simulations are already.*?again\n", "");
+        screen = shown(80, quickstart()).replaceFirst("(?sm)^70 of 70 simulations are already.*?again\n", "");
     }
 
     @Test
@@ -58,6 +62,22 @@ class FirstScreenTest {
         assertTrue(screen.lines().count() <= 24, screen);
         assertTrue(screen.matches("(?s).*\nPath delay [^\n]*\n\npolicy .*\nreport: r/report.html\n"), screen);
         assertFalse(screen.matches("(?s).*(BR|at rest|bound).*"), screen);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            peers: 8                                           | mode game, 8 peers, up to 40 epochs
+            peers: [6, 8], game: {epochs: 1}                   | mode game, 6 to 8 peers, 1 epoch
+            peers: 8, churn: exponential                       | mode protocol, 8 peers, 1 h of simulated time
+            peers: 8, mode: protocol, sweep: {duration: [2m, 3m]} | mode protocol, 8 peers, 2 min to 3 min of simulated time
+            peers: 8, mode: [game, protocol], duration: 2m     | mode game, 8 peers, up to 40 epochs; mode protocol, 8 peers, 2 min of simulated time
+            """)
+    void theFirstLineSaysWhatRuns(String keys, String said, @TempDir Path study) throws IOException {
+        Path file = Files.writeString(study.resolve("s.yaml"), "{k: 2, seeds: 1, policies: [k-random], " + keys + "}");
+        String err = Run.egoist("run", file.toString(), "--out=" + study.resolve("out"))
+                .expect(0)
+                .err();
+        assertTrue(err.replaceAll("\\s+", " ").startsWith("s: " + said + " egoist "), err);
     }
 
     @Test
