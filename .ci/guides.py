@@ -214,7 +214,7 @@ def first_command(reader: Reader, text: str) -> None:
     printed = reader.run("server", f"{IN_TERMINAL} {simulate}")
     require(shown in printed, f"the page shows another output; run scenarios/readme.sh\n{printed}")
     require("note:" not in printed, f"the first result has a note:\n{printed}")
-    require(" left; at " in printed or "already finished" in printed, f"the run shows no progress:\n{printed}")
+    require(" % done, about " in printed or "already finished" in printed, f"the run shows no progress:\n{printed}")
     require((ROOT / re.findall(r"`(results/\S+)`", text)[0]).is_file(), "the report is not where the page says")
 
 

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows the progress of an experiment on standard error. A terminal gets a progress bar with the remaining time, while
- * a file or pipe gets lines at growing intervals. Quiet mode shows no progress. A long experiment also prints each
- * policy's results so far ({@link ProvisionalValues}). Thread-safe.
+ * a file or pipe gets lines at growing intervals. Both have one share of the whole run, which never falls.
+ * Quiet mode shows no progress. A long experiment also prints each policy's results so far
+ * ({@link ProvisionalValues}). Thread-safe.
  */
 final class Progress implements AutoCloseable {
     private static final double BAR_SECONDS = 0.5;
@@ -38,14 +39,13 @@ final class Progress implements AutoCloseable {
     private final int total;
     private final boolean quiet;
     private final DoubleSupplier clock;
-    private final Underway underway = new Underway();
     private final TimeLeft timeLeft;
     private final ProvisionalValues values;
     private double nextSeconds;
     private double nextLineSeconds = FIRST_LINE_SECONDS;
     private List<String> shownValues = List.of();
     private int done;
-    private int filled;
+    private int percent;
 
     /** Gives advice on shortening the run, given the seconds left; null once the run's length has been announced. */
     private @Nullable DoubleFunction<Optional<String>> advice;
@@ -109,7 +109,6 @@ final class Progress implements AutoCloseable {
     /** Records that a simulation has started on this machine. */
     synchronized void began(Simulation simulation) {
         timeLeft.began(simulation, clock.getAsDouble());
-        underway.began(simulation.index());
         report();
     }
 
@@ -121,15 +120,13 @@ final class Progress implements AutoCloseable {
     /** Records that a simulation has finished, stopped or failed. */
     synchronized void ended(Simulation simulation) {
         timeLeft.ended(simulation, clock.getAsDouble());
-        underway.ended(simulation.index());
         values.ended(simulation);
     }
 
     /** Records the progress of one of a simulation's {@code runs} passes, of which {@code before} have finished. */
-    synchronized void simulated(Simulation simulation, long nowMicros, long durationMicros, int before, int runs) {
+    synchronized void simulated(Simulation simulation, long nowMicros, int before, int runs) {
         if (!quiet) {
             timeLeft.simulated(simulation, nowMicros, before, runs, clock.getAsDouble());
-            underway.reached(simulation.index(), (before + (double) nowMicros / durationMicros) / runs);
             report();
         }
     }
@@ -138,7 +135,6 @@ final class Progress implements AutoCloseable {
     synchronized void spread(Simulation simulation, long nowMicros, long durationMicros) {
         if (!quiet) {
             timeLeft.spread(simulation, (double) nowMicros / durationMicros, clock.getAsDouble());
-            underway.reached(simulation.index(), (double) nowMicros / durationMicros);
             report();
         }
     }
@@ -147,7 +143,6 @@ final class Progress implements AutoCloseable {
     synchronized void ranLive(Simulation simulation, long nowMicros, long durationMicros) {
         if (!quiet) {
             timeLeft.at(simulation, (double) nowMicros / durationMicros);
-            underway.reached(simulation.index(), (double) nowMicros / durationMicros);
             report();
         }
     }
@@ -156,7 +151,6 @@ final class Progress implements AutoCloseable {
     synchronized void played(Simulation simulation, GameProgress progress) {
         if (!quiet) {
             timeLeft.played(simulation, progress, clock.getAsDouble());
-            underway.played(simulation.index(), progress);
             report();
         }
     }
@@ -180,20 +174,22 @@ final class Progress implements AutoCloseable {
             return;
         }
         double left = timeLeft.expected(now) + WRITING_SECONDS;
+        // The share is an estimate, and a simulation that has just ended counts neither as running nor as finished.
+        percent = Math.min(99, Math.max(percent, (int) (100 * (done + timeLeft.parts()) / total)));
         advise(now < WARM_SECONDS ? 0 : left);
         if (now >= nextLineSeconds) {
             nextLineSeconds = now + Math.min(now, MAX_LINE_SECONDS);
             printLines(now, left);
         }
         if (status.isTerminal()) {
-            status.show((status.isNarrow() ? "" : bar() + " ") + done + "/" + simulations() + details(left));
+            status.show((status.isNarrow() ? "" : bar() + " ") + percent + " % done" + details(left));
         }
         nextSeconds = status.isTerminal() ? now + BAR_SECONDS : nextLineSeconds;
     }
 
     private void printLines(double now, double left) {
         if (!status.isTerminal()) {
-            say(done + " of " + simulations() + " after " + DurationText.brief(now) + details(left));
+            say(percent + " % done after " + DurationText.brief(now) + details(left));
         }
         List<String> lines = values.lines();
         if (now >= WARM_SECONDS && now + left > PROVISIONAL_SECONDS && !lines.equals(shownValues)) {
@@ -202,20 +198,13 @@ final class Progress implements AutoCloseable {
         }
     }
 
-    private String simulations() {
-        return total + (total == 1 ? " simulation" : " simulations");
-    }
-
     private String details(double left) {
-        String position = underway.text();
-        return ", about " + DurationText.rough(left) + " left" + (position.isEmpty() ? "" : "; " + position);
+        return ", about " + DurationText.rough(left) + " left; " + done + " of " + total
+                + (total == 1 ? " simulation" : " simulations");
     }
 
-    /**
-     * The bar never moves back, although a simulation that has just ended counts neither as running nor as finished.
-     */
     private String bar() {
-        filled = Math.min(BAR_WIDTH, Math.max(filled, (int) (BAR_WIDTH * (done + timeLeft.parts()) / total)));
+        int filled = BAR_WIDTH * percent / 100;
         return "[" + "=".repeat(filled) + " ".repeat(BAR_WIDTH - filled) + "]";
     }
 

@@ -122,7 +122,7 @@ final class RunWatch implements SimulationWatch {
     public void simulated(Simulation simulation, long nowMicros, int before, int runs) {
         long duration = durationMicros(simulation);
         if (reportsDue.computeIfAbsent(simulation.index(), index -> pauses()).getAsBoolean() || nowMicros >= duration) {
-            progress.simulated(simulation, nowMicros, duration, before, runs);
+            progress.simulated(simulation, nowMicros, before, runs);
         }
     }
 

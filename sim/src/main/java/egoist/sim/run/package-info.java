@@ -8,6 +8,7 @@
  * <ul>
  *   <li>What to run: {@code RunJob}, {@code RunSpec}, {@code Shard}, {@code SeedsUntil} and {@code ShippedScenarios}.
  *       {@code DryRun} estimates the time and memory, and {@code Shortcuts} suggests settings that shorten the run.
+ *       {@code RunOutline} names its mode, peers and length.
  *   <li>Execution: {@code SweepRun} passes the simulations to an {@code Engine}, by default a {@code ThreadPoolEngine}.
  *       {@code Interruption} handles Ctrl-C, and {@code RunWatch} schedules checkpoints.
  *   <li>Output: {@code RunFolder}, {@code Manifest}, {@code ProgramCopies}, {@code SimulationNotes} and
@@ -16,7 +17,7 @@
  *       {@code EarlierReadings} and {@code LenientReadings} let {@code merge} read the data files of older parts.
  *       {@code RunSnapshot}
  *       provides the results of an unfinished one.
- *   <li>Progress display: {@code Progress}, {@code ProvisionalValues}, {@code Underway}, {@code TimeLeft},
+ *   <li>Progress display: {@code Progress}, {@code ProvisionalValues}, {@code TimeLeft},
  *       {@code Speed} and {@code Stopwatch}.
  *   <li>Subpackages: {@code check} tests a user's policy, {@code live} schedules simulations on real sockets,
  *       {@code hosts} spreads their peers over several machines, and {@code verify} compares a run with its

@@ -95,7 +95,7 @@ class ProgressTest {
                             "provisional cost (ms), 2000 peers, k = 5:",
                             "  best-response  seed 0 now costs 82.2 ms",
                             "  k-random       150.5 in 2 seeds",
-                            "[=======   ] 0/1 simulation, about 5 min left; epoch 31/40, turn 0/2000"),
+                            "[=======   ] 75 % done, about 5 min left; 0 of 1 simulation"),
                     screen());
         }
         assertEquals("", screen().get(5));
@@ -104,7 +104,7 @@ class ProgressTest {
     @Test
     void aShortRunShowsOnlyTheClausesThatFitTheTerminal() {
         play(progress(35, "cost", false), 55);
-        assertEquals(List.of("0/1 simulation, about 16 s left"), screen());
+        assertEquals(List.of("75 % done, about 16 s left"), screen());
     }
 
     @Test
@@ -113,7 +113,9 @@ class ProgressTest {
         assertEquals(
                 16, screen().stream().filter(line -> line.contains(" left")).count(), err::toString);
         assertTrue(screen().contains("  k-random       3.0000 in 2 seeds"), err::toString);
-        assertTrue(err.toString().contains("0 of 1 simulation after 18 s, about 1 h 20 min left"), err::toString);
+        assertTrue(
+                err.toString().contains("0 % done after 18 s, about 1 h 20 min left; 0 of 1 simulation"),
+                err::toString);
         assertFalse(err.toString().contains("\r["));
     }
 
@@ -121,15 +123,25 @@ class ProgressTest {
     void theLineMovesWithinASimulationAndStaysAwayOnceClosed() {
         Progress progress = progress(80, "cost", false);
         progress.began(slow);
-        assertTrue(screen().get(0).endsWith(" min left; preparing"), err::toString);
+        assertTrue(screen().get(0).startsWith("[          ] 0 % done, about "), err::toString);
         now = 1;
-        progress.simulated(slow, 79_000_000, 3_600_000_000L, 0, 1);
-        assertTrue(screen().get(0).endsWith(" min left; at 2 %"), err::toString);
+        progress.simulated(slow, 1_800_000_000, 0, 1);
+        assertTrue(screen().get(0).matches("\\[=+ +] [4-6]\\d % done, about .*"), err::toString);
         progress.close();
         now = 2;
         progress.report();
         progress.say("saved");
         assertEquals(List.of("saved", ""), screen());
+    }
+
+    @Test
+    void theShareDoesNotFallWhileAnEndedSimulationIsStored() {
+        Progress progress = progress(80, "cost", false);
+        play(progress, 55);
+        progress.ended(slow);
+        now += 1;
+        progress.report();
+        assertTrue(screen().get(screen().size() - 1).startsWith("[=======   ] 75 % done, "), err::toString);
     }
 
     @Test

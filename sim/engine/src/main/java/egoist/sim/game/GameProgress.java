@@ -88,19 +88,10 @@ public record GameProgress(
         return epochs < 1 ? epochs * first : epochs - 1 + first;
     }
 
-    /** Returns a short text like {@code epoch 3/40, turn 1200/5000}. */
-    public String brief() {
-        return text("/");
-    }
-
     /** Returns a text like {@code epoch 3 of 40, turn 1200 of 5000}. */
     @Override
     public String toString() {
-        return text(" of ");
-    }
-
-    private String text(String of) {
-        String step = sources == 0 ? "turn " + turns + of + players : "source " + measured + of + sources;
-        return "epoch " + (epochs + 1) + of + planned + ", " + step;
+        String step = sources == 0 ? "turn " + turns + " of " + players : "source " + measured + " of " + sources;
+        return "epoch " + (epochs + 1) + " of " + planned + ", " + step;
     }
 }

@@ -48,6 +48,5 @@ class GameProgressTest {
     void printsEpochsCountedFromOne() {
         GameProgress progress = new GameProgress(2, 40, true, 1200, 5000, 0, 1, false, 0, 0);
         assertEquals("epoch 3 of 40, turn 1200 of 5000", progress.toString());
-        assertEquals("epoch 3/40, turn 1200/5000", progress.brief());
     }
 }
