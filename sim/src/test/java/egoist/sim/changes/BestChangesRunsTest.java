@@ -280,7 +280,7 @@ class BestChangesRunsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             start=none k=2                                     | but the scenario has none
-            start=none policies=k-random                       | 'k' must be given
+            start=none policies=k-random k=start               | 'k' must be given
             start.links=auto                                   | set 'links: both-ways' or 'links: one-way'
             mode=protocol                                      | cannot run in mode protocol
             groups.few.count=2 groups.few.policy=k-random      | no group can have a policy of its own

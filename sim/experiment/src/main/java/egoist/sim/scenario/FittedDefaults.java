@@ -23,6 +23,9 @@ final class FittedDefaults {
      */
     static final long MIN_PING_TIMEOUT = 1_000_000;
 
+    /** The k of a scenario without a start: what {@code egoist node invite} gives a new overlay with either view. */
+    static final int DEGREE = 6;
+
     private static final long MILLISECOND = 1000;
     private static final long DAY = Durations.micros("1d");
     private static final long MAX_DURATION = Durations.micros(ScenarioFormat.LONGEST_TIME);
@@ -51,6 +54,9 @@ final class FittedDefaults {
         }
         if (scenario.sound("game")) {
             defaults.fitEpochs(scenario.section("game").parameters());
+        }
+        if (scenario.sound("k") && defaults.isDefault("k") && StartDegree.hasNoStart(scenario)) {
+            defaults.fitted.put("k", DEGREE);
         }
         return defaults.fitted;
     }

@@ -253,6 +253,7 @@ public final class ScenarioFormat {
     private static Key degree() {
         String description =
                 "number of links per peer; several values make a grid; start: each peer keeps its own number in the file of 'start';"
+                        + " without that file, the default is " + FittedDefaults.DEGREE + ", as on nodes;"
                         + " today: as many as in the row 'today' (an even number for two-way links), or "
                         + AlternativePolicies.USUAL_DEGREES + " without its file";
         Parameter number = Parameter.integer("k", null, 1, MAX_PEERS - 1, description);

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Resolves {@code k: start}, the default, under which each peer keeps the number of links that it opens in the file of
- * the key {@code start}. The scenario's k becomes the file's mean number of links. It labels the results, and applies to
- * the peers that the file lacks.
+ * Resolves {@code k: start}, the default with a start, under which each peer keeps the number of links that it opens
+ * in the file of the key {@code start}. The scenario's k becomes the file's mean number of links. It labels the results,
+ * and applies to the peers that the file lacks.
  */
 public final class StartDegree {
 
@@ -20,6 +20,14 @@ public final class StartDegree {
     private static final String ORIGIN = "the links of 'start'";
 
     private StartDegree() {}
+
+    /** Returns whether neither the scenario nor an axis of its sweep has a start from which k could come. */
+    static boolean hasNoStart(Section scenario) {
+        return scenario.sound(StartKey.KEY)
+                && StartKey.read(scenario) == null
+                && (!scenario.has("sweep") || scenario.sound("sweep"))
+                && Modes.axes(scenario).stream().noneMatch(axis -> axis.key().startsWith(StartKey.KEY));
+    }
 
     /** Returns whether each peer opens as many links as it does in the start, instead of k. */
     public static boolean applies(Scenario scenario) {
@@ -41,7 +49,7 @@ public final class StartDegree {
                 ? List.of(
                         scenario.missing(
                                 "k",
-                                "'k' is the number of links per peer, like 4, [2, 4] or 2..8; only a scenario with 'start' can leave it out"))
+                                "'k' is the number of links per peer, like 4, [2, 4] or 2..8; only a scenario with the key 'start' can take it from there"))
                 : List.of();
     }
 

@@ -119,7 +119,7 @@ class BadScenariosTest {
         Path file = directory.resolve("long.yaml");
         Files.writeString(file, "name: " + "x".repeat((1 << 20) - 6));
         assertEquals(
-                List.of("E011", "E011", "E011"),
+                List.of("E011", "E011"),
                 Scenarios.read(reader, file, List.of()).problems().stream()
                         .map(problem -> problem.code().id())
                         .toList());
