@@ -271,7 +271,7 @@ class LinkSettingsTest extends InvitingMachines {
             String status = CommandRun.with(api, "status").out();
             assertTrue(status.contains(", links one-way, every"), status);
             String table = CommandRun.with(api, "members").out().replaceAll(" +", " ");
-            assertTrue(table.contains("6 delay both-ways {policy: bounded-best-response, redundancy: 0.02}\n"), table);
+            assertTrue(table.contains("6 delay both-ways {policy: bounded-best-response, redundancy: 0.05}\n"), table);
             assertTrue(table.contains("unknown unknown unknown unknown\n"), table);
         }
     }

@@ -83,11 +83,11 @@ class StatusServerTest extends ServedFakeNode {
 
     @Test
     void reportsEachMembersLinkSettings() throws Exception {
-        String entry = "{policy: bounded-best-response, redundancy: 0.02}";
+        String entry = "{policy: bounded-best-response, redundancy: 0.05}";
         JsonNode members = json("/v1/members").get("members");
         assertEquals(entry, members.get(2).get("policyEntry").asString());
         assertEquals(
-                "{\"redundancy\":0.02}", members.get(2).get("policyOptions").toString());
+                "{\"redundancy\":0.05}", members.get(2).get("policyOptions").toString());
         assertEquals("unknown", members.get(3).get("policy").asString());
         String metrics = get("/metrics").body();
         assertTrue(

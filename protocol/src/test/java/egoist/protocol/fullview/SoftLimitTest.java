@@ -36,7 +36,7 @@ class SoftLimitTest {
                 new Form("bounded-best-response", Map.of()),
                 new Form("balanced-best-response", Map.of()),
                 new Form("best-response-both-ways", Map.of()),
-                new Form("bounded-best-response", Map.of("redundancy", "0.02")),
+                new Form("bounded-best-response", Map.of("redundancy", "0")),
                 new Form("epsilon-best-response", Map.of("links", "both-ways")),
                 new Form("sampled-best-response", Map.of("links", "both-ways")));
     }

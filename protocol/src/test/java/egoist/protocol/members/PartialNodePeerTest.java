@@ -106,7 +106,8 @@ class PartialNodePeerTest {
     }
 
     private static boolean hasSurplusLinks(MemberWorld world, int degree) {
-        return Arrays.stream(world.present()).anyMatch(id -> world.peer(id).wiring().size() > degree);
+        return Arrays.stream(world.present())
+                .anyMatch(id -> world.peer(id).wiring().size() > degree);
     }
 
     @Test

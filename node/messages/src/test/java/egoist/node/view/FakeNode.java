@@ -104,7 +104,7 @@ public final class FakeNode implements NodeView {
                 LinkSettings.of(PeerRecipe.bestResponse(2)),
                 id(2),
                 LinkSettings.of(new PeerRecipe(
-                        6, "bounded-best-response", Map.of("redundancy", "0.02", "probes", "40"), "delay", Map.of()))));
+                        6, "bounded-best-response", Map.of("redundancy", "0.05", "probes", "40"), "delay", Map.of()))));
         all.putAll(stated);
         return all;
     }
