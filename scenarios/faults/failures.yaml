@@ -8,7 +8,7 @@ policies:
   - best-response
   - best-response-both-ways
   - balanced-best-response
-  - {policy: bounded-best-response, redundancy: 0.02, as: bounded-redundant}
+  - bounded-best-response
   - scramble
   - close-random
 seeds: 6

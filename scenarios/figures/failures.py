@@ -16,8 +16,8 @@ COLORS = {
     "best-response": "#e69f00",
     "best-response-both-ways": "#d55e00",
     "balanced-best-response": "#0072b2",
-    "bounded-best-response": "#56b4e9",
-    "bounded-redundant": "#009e73",
+    "bounded-best-response": "#009e73",
+    "without-redundancy": "#56b4e9",
     "scramble": "#cc79a7",
     "close-random": "#555555",
 }

@@ -10,8 +10,8 @@
 ./egoist sim run scenarios/findings/runs/budget-real-sizes.yaml --out results/budget-real-sizes    # slow
 
 # Baselines without limits
-./egoist sim run scenarios/large/rivals-ten-thousand.yaml --set seeds=3 --out results/rivals-ten-thousand    # slow
-./egoist sim run scenarios/large/rivals-ten-thousand.yaml --out results/rivals-ten-thousand-first    # slow
+./egoist sim run scenarios/large/rivals-ten-thousand.yaml --set 'policies[0].redundancy=0' --set seeds=3 --out results/rivals-ten-thousand    # slow
+./egoist sim run scenarios/large/rivals-ten-thousand.yaml --set 'policies[0].redundancy=0' --out results/rivals-ten-thousand-first    # slow
 ./egoist sim run scenarios/findings/runs/rivals-learning.yaml --out results/rivals-few-messages
 ./egoist sim run scenarios/findings/runs/rivals-many-messages.yaml --out results/rivals-many-messages    # slow
 ./egoist sim run scenarios/findings/runs/rivals-learning.yaml --set 'churn={model: none}' --out results/rivals-no-churn
@@ -25,10 +25,10 @@
 ./egoist sim run scenarios/findings/runs/bounded-virtual.yaml --set peers=10000 --out results/bounded-virtual
 ./egoist sim run scenarios/large/hundred-thousand.yaml --set seeds=2 --out results/bounded-100000
 ./egoist sim run scenarios/findings/runs/bounded-virtual.yaml --out results/bounded-virtual-100000
-./egoist sim run scenarios/large/partial-views.yaml --out results/partial-views    # slow
-./egoist sim run scenarios/large/hundred-thousand-churn.yaml --set peers=1000 --set seeds=3 --set game.exact-up-to=500 --out results/thousand-churn
-./egoist sim run scenarios/large/hundred-thousand-churn.yaml --set peers=10000 --out results/ten-thousand-churn    # slow
-./egoist sim run scenarios/large/hundred-thousand-churn.yaml --out results/hundred-thousand-churn    # slow
+./egoist sim run scenarios/large/partial-views.yaml --set policies='{policy: bounded-best-response, redundancy: 0}' --out results/partial-views    # slow
+./egoist sim run scenarios/large/hundred-thousand-churn.yaml --set policies='{policy: bounded-best-response, redundancy: 0}' --set peers=1000 --set seeds=3 --set game.exact-up-to=500 --out results/thousand-churn
+./egoist sim run scenarios/large/hundred-thousand-churn.yaml --set policies='{policy: bounded-best-response, redundancy: 0}' --set peers=10000 --out results/ten-thousand-churn    # slow
+./egoist sim run scenarios/large/hundred-thousand-churn.yaml --set policies='{policy: bounded-best-response, redundancy: 0}' --out results/hundred-thousand-churn    # slow
 
 # How fast does a random overlay improve?
 ./egoist sim run scenarios/findings/runs/from-bitcoin.yaml --out results/from-bitcoin

@@ -7,7 +7,7 @@ peers: 1000
 k: [6, 8]
 policies:
   - balanced-best-response
-  - {policy: bounded-best-response, redundancy: 0.02, as: bounded-redundant}
+  - bounded-best-response
   - scramble
 seeds: 6
 network: {latency: geographic}

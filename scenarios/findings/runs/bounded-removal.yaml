@@ -8,7 +8,6 @@ metric: delay
 policies:
   - {policy: epsilon-best-response, epsilon: 0.001, swaps: block, links: both-ways, most-links: 7, as: exact}
   - {policy: bounded-best-response, most-links: 7}
-  - {policy: bounded-best-response, most-links: 7, redundancy: 0.02, as: bounded-redundant}
   - {policy: close-random, most-links: 7}
 seeds: 3
 seed: 1

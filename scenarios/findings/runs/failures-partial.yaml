@@ -6,7 +6,7 @@ peers: 5000
 k: 6
 policies:
   - bounded-best-response
-  - {policy: bounded-best-response, redundancy: 0.02, as: bounded-redundant}
+  - {policy: bounded-best-response, redundancy: 0, as: without-redundancy}
   - scramble
   - close-random
 seeds: 3
