@@ -26,9 +26,9 @@ def choose(problem: Any, close: float = 0.34, explored: float = 0.33) -> list[in
     if len(closest) + len(scored) >= problem.k and scored and problem.deliveries[scored[0]]:
         earned = dict.fromkeys(scored, 0.0)
         for times in zip(*(problem.deliveries[peer] for peer in scored), strict=True):
-            first, second = sorted([*times, math.inf])[:2]
-            if second < math.inf:  # the fastest neighbour earns its lead over the next
-                earned[scored[times.index(first)]] += second - first
+            order = sorted(times)
+            if len(order) > 1 and order[1] < math.inf:  # the fastest neighbour earns its lead over the next
+                earned[scored[times.index(order[0])]] += order[1] - order[0]
         fresh = math.ceil(max(1, int(explored * problem.k + 0.5)) / 2)
         scored = sorted(scored, key=earned.__getitem__, reverse=True)
         kept = scored[: max(0, problem.k - len(closest) - fresh)]

@@ -30,11 +30,13 @@ final class DeclaredInputs {
     private final LineBuffer line;
     private final WiringProblem problem;
     private final Observed observed;
+    private final boolean forDriver;
 
-    private DeclaredInputs(LineBuffer line, WiringProblem problem) {
+    private DeclaredInputs(LineBuffer line, WiringProblem problem, boolean forDriver) {
         this.line = line;
         this.problem = problem;
         this.observed = problem.observed();
+        this.forDriver = forDriver;
     }
 
     /**
@@ -80,8 +82,8 @@ final class DeclaredInputs {
     }
 
     /** Appends every input that the script may read, apart from the costs and the links of other peers. */
-    static void put(LineBuffer line, WiringProblem problem) {
-        DeclaredInputs inputs = new DeclaredInputs(line, problem);
+    static void put(LineBuffer line, WiringProblem problem, boolean forDriver) {
+        DeclaredInputs inputs = new DeclaredInputs(line, problem, forDriver);
         for (Input input : Input.values()) {
             if (problem.observations().allows(input)) {
                 inputs.put(input);
@@ -179,15 +181,17 @@ final class DeclaredInputs {
         line.put(",\"messages\":").put(deliveries.messages());
         name(Input.DELIVERIES).put("[");
         for (int partner = 0; partner < deliveries.partners().length; partner++) {
-            int[] lateness = Arrays.stream(deliveries.lateness(partner))
-                    .mapToInt(time ->
-                            time == Deliveries.NEVER ? PathAlgebra.NO_LINK : (int) Math.min(time, Integer.MAX_VALUE))
-                    .toArray();
+            long[] times = deliveries.lateness(partner);
+            int[] lateness = new int[times.length];
+            for (int i = 0; i < times.length; i++) {
+                lateness[i] = times[i] == Deliveries.NEVER
+                        ? PathAlgebra.NO_LINK
+                        : (int) Math.min(times[i], Integer.MAX_VALUE);
+            }
             line.put(partner == 0 ? "[" : ",[")
                     .put(deliveries.partners()[partner])
-                    .put(",")
-                    .putCosts(lateness)
-                    .put("]");
+                    .put(",");
+            (forDriver ? line.putPacked(lateness) : line.putCosts(lateness)).put("]");
         }
         line.put("]");
     }

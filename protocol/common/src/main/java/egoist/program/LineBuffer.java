@@ -1,7 +1,9 @@
 package egoist.program;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Base64;
 
 /**
  * A byte buffer for building one line of JSON to send to a user's script. A typical line holds about a thousand
@@ -77,6 +79,13 @@ final class LineBuffer {
             }
         }
         return put("]");
+    }
+
+    /** Appends numbers as a string in Base64, with four bytes each. Python reads that much faster than digits. */
+    LineBuffer putPacked(int[] numbers) {
+        ByteBuffer packed = ByteBuffer.allocate(Integer.BYTES * numbers.length);
+        packed.asIntBuffer().put(numbers);
+        return put("\"").put(Base64.getEncoder().encodeToString(packed.array())).put("\"");
     }
 
     private void comma() {

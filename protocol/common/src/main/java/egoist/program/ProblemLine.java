@@ -89,7 +89,7 @@ final class ProblemLine {
             if (problem.observations().allows(Input.COSTS)) {
                 putDeclaredCosts(problem);
             }
-            DeclaredInputs.put(line, problem);
+            DeclaredInputs.put(line, problem, forDriver);
         } else {
             putChangedWeights(problem);
             if (hasEqualCosts(problem)) {

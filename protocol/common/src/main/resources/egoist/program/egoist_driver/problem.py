@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import binascii
 import difflib
 import functools
 import json
 import math
 import operator
+import struct
 import sys
 import types
 from collections.abc import Callable, Iterable, Mapping
@@ -156,11 +158,20 @@ class Problem:
         return query({"turn": self._asked["turn"], **question})
 
 
+def lateness(row: str | list[int | None]) -> tuple[float, ...]:
+    """Converts one neighbour's times. A string packs them, with -1 for never."""
+    if isinstance(row, list):
+        return tuple(math.inf if time is None else time for time in row)
+    data = binascii.a2b_base64(row)
+    times = struct.unpack(f">{len(data) // 4}i", data)
+    return tuple(math.inf if time < 0 else time for time in times) if b"\xff" * 4 in data else times
+
+
 class Deliveries(dict[int, tuple[float, ...]]):
     """By neighbour, the lateness of each recent message. A peer that is not listed has delivered none."""
 
-    def __init__(self, messages: int, rows: list[tuple[int, list[int | None]]]) -> None:
-        super().__init__((peer, tuple(math.inf if time is None else time for time in row)) for peer, row in rows)
+    def __init__(self, messages: int, rows: list[tuple[int, str | list[int | None]]]) -> None:
+        super().__init__((peer, lateness(row)) for peer, row in rows)
         self.never = (math.inf,) * messages
 
     def __missing__(self, peer: int) -> tuple[float, ...]:
