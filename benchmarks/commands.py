@@ -36,7 +36,8 @@ POLICIES = [
     *["k-random", "k-closest", "bitcoin", "close-random", "t-man", "x-bot", "chord", "kademlia", "mercury"],
     *SCORING,
     SCRIPT.name,
-    *["bounded-best-response", "sampled-best-response", "topology-biased-best-response", "best-response-one-swap", "best-response"],
+    *["bounded-best-response", "sampled-best-response", "topology-biased-best-response"],
+    *["best-response-one-swap", "best-response", "balanced-best-response"],
 ]
 SIZES = [1000, 4000]
 DEGREES = [8, 40]
