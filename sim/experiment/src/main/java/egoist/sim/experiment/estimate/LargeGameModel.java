@@ -71,10 +71,13 @@ final class LargeGameModel {
     /** Logging a change of a peer's links and reading it for the report, per link. */
     private static final double LOG_SECONDS = 2e-6;
 
+    /** The same if peers score deliveries, and so replace links in every turn. */
+    private static final double RESTLESS_LOG_SECONDS = 11e-6;
+
     /** A script's call, and the further time for each delivery that it scores. */
     private static final double SCRIPT_SECONDS = 250e-6;
 
-    private static final double SCRIPT_DELIVERY_SECONDS = 0.5e-6;
+    private static final double SCRIPT_DELIVERY_SECONDS = 0.8e-6;
 
     /** A decision that computes a few hundred single costs, as T-Man's does. */
     private static final double FEW_COSTS_SECONDS = 30e-6;
@@ -270,7 +273,7 @@ final class LargeGameModel {
     double seconds() {
         int epochs = epochs(game, parts);
         double searches = measuringSearches(epochs) + (double) epochs * blocks();
-        double work = logs ? epochs * links * LOG_SECONDS : 0;
+        double work = logs ? epochs * links * (blocks() > 0 ? RESTLESS_LOG_SECONDS : LOG_SECONDS) : 0;
         for (Part part : parts) {
             double scoring = links * blocks(part) * (hasScript ? SCRIPT_DELIVERY_SECONDS : DELIVERY_SECONDS);
             work += part.share * (turnSeconds(part, epochs) + epochs * (scoring + (hasScript ? SCRIPT_SECONDS : 0)));
@@ -310,11 +313,17 @@ final class LargeGameModel {
     private double amongAllSeconds(Decision decision, int epochs) {
         double size = peers / PEERS;
         double caches = StrictMath.pow(Math.max(1, Math.min(10, size)), SAMPLED_CACHE_POWER);
+        double search = size * searchFactor(links);
         return switch (decision) {
             case ROW -> epochs * ROW_SECONDS * size / slowdown();
-            case SAMPLED -> (1 + (epochs - 1) * SAMPLED_LATER_SHARE) * SAMPLED_SECONDS * size * caches;
-            case EXACT -> (1 + (epochs - 1) * LATER_SHARE) * EXACT_SECONDS * size * size;
+            case SAMPLED -> (1 + (epochs - 1) * SAMPLED_LATER_SHARE) * SAMPLED_SECONDS * search * caches;
+            case EXACT -> (1 + (epochs - 1) * LATER_SHARE) * EXACT_SECONDS * search * size;
         };
+    }
+
+    /** Returns the time of a search with so many links per peer, as a multiple of that with up to six. */
+    static double searchFactor(double links) {
+        return Math.max(1, (links + SEARCH_PEER_LINKS) / (6 + SEARCH_PEER_LINKS));
     }
 
     /**

@@ -30,7 +30,7 @@ import java.util.Optional;
  */
 public record TimeEstimate(double seconds, int known, long cores) {
 
-    /** An epoch of best response takes this time, multiplied by the number of peers to {@link #SEARCH_POWER}. */
+    /** An epoch of best response with few links takes this time, multiplied by the peers to {@link #SEARCH_POWER}. */
     private static final double SEARCH_SECONDS = 0.2e-6;
 
     private static final double SEARCH_POWER = 2.3;
@@ -237,8 +237,11 @@ public record TimeEstimate(double seconds, int known, long cores) {
         if (knows == Knowledge.LINK_STATE
                 || searchesLandmarks
                 || !scenario.groups().policies().isEmpty()) {
-            double share = samples(grid, simulation) && !searchesLandmarks ? SAMPLED_SHARE : 1;
-            return share * SEARCH_SECONDS * StrictMath.pow(simulation.peers(), SEARCH_POWER);
+            // Beyond 1,000 peers, the time of sampled decisions grows only with the square.
+            double sampled = SAMPLED_SHARE * StrictMath.pow(Math.min(1, 1e3 / simulation.peers()), SEARCH_POWER - 2);
+            double share = samples(grid, simulation) && !searchesLandmarks ? sampled : 1;
+            double links = LargeGameModel.searchFactor(grid.links(simulation));
+            return share * links * SEARCH_SECONDS * StrictMath.pow(simulation.peers(), SEARCH_POWER);
         }
         boolean scores = knows == Knowledge.DELIVERIES || knows == Knowledge.DELIVERIES_AND_OWN_COSTS;
         return (PAIR_SECONDS + (scores ? SCORED_LINK_SECONDS * grid.links(simulation) : 0))
