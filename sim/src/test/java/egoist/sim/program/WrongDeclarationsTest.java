@@ -19,7 +19,6 @@ class WrongDeclarationsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            boolean explores() { return true; }                          | has no explores()
             Reads reads(int k) { return Reads.of(Reads.Input.NEAREST); } | needs a count
             Reads reads(int k) { return Reads.of(Reads.Input.REVIEW); }  | needs an inLinkRule()
             Reads reads(int k) { return null; }                          | reads() returned null
