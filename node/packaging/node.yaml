@@ -6,9 +6,9 @@ listen: 0.0.0.0:61223
 overlay:
   name: egoist
   bootstrap: 192.0.2.10:61223, 192.0.2.11:61223
-# These are the defaults. 'egoist node invite' replaces them with what we recommend: k 6 and balanced-best-response.
-k: 5
-policy: best-response
+# The defaults of these two follow the metric and the view.
+# k: 6
+# policy: balanced-best-response
 metric: delay
 protocol:
   epoch: 60s

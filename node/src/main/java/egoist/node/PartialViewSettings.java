@@ -12,9 +12,6 @@ public final class PartialViewSettings {
     /** The default policy. That of a full view needs all links. */
     public static final String POLICY = "bounded-best-response";
 
-    /** The default k, which is even because the default policy uses its links both ways. */
-    public static final int DEGREE = 6;
-
     /** The default rule for messages. */
     public static final String FORWARDING = "gossip";
 

@@ -54,12 +54,12 @@ class HangUpTest {
         try {
             String map = awaitMap(process);
             assertTrue(settings(map).contains("\"links.exclude\",\"value\":\"\""), settings(map));
-            write("name: hung\nk: 3\nlinks: {exclude: n7}\nlog: {level: debug}\nexpose: 80 to n1\n");
+            write("name: hung\nk: 4\nlinks: {exclude: n7}\nlog: {level: debug}\nexpose: 80 to n1\n");
             signal(process, "HUP");
             await("expose is '80 to n1', was ''");
             await("links.exclude is 'n7', was ''");
             await("log.level is 'debug', was 'info'");
-            await("k is '3', was '5'");
+            await("k is '4', was '6'");
             await("'n7' (excluded) is not a member");
             assertTrue(settings(map).contains("\"links.exclude\",\"value\":\"n7\""), "the pages tell");
 
@@ -82,11 +82,11 @@ class HangUpTest {
         Process process = start(line("ExecStart="));
         try {
             String api = URI.create(awaitMap(process)).getAuthority();
-            write("name: hung\nk: 3\nlinks: {exclude: n7}\n");
+            write("name: hung\nk: 4\nlinks: {exclude: n7}\n");
             assertEquals(
                     List.of(
                             "0",
-                            "k is '3', was '5'",
+                            "k is '4', was '6'",
                             "links.exclude is 'n7', was ''",
                             "'n7' (excluded) is not a member"),
                     reload(api));

@@ -9,7 +9,6 @@ import egoist.node.config.ConfigSource;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.NodeFormat;
-import egoist.node.doctor.DegreeNotes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -85,11 +84,6 @@ final class ConfigOptions implements ConfigSource {
     /** Describes the value that a setting gets if a command is not given its flag. */
     private static String defaultIn(String command, NodeFormat.Setting setting) {
         return switch (command + " " + setting.flag()) {
-            case "invite --k" ->
-                DegreeNotes.BOTH_WAYS_DEGREE + ", or " + setting.defaultValue() + " with one-way links";
-            case "invite --policy" ->
-                DegreeNotes.RECOMMENDED_POLICY + ", or " + setting.defaultValue()
-                        + " with another metric or a k below 4";
             case "join --k", "join --policy", "join --metric", "join --protocol.view" -> "the inviter's";
             case "deploy --k", "deploy --policy" -> "the overlay's present one";
             default -> setting.defaultValue();

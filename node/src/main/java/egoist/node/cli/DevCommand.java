@@ -12,6 +12,7 @@ import egoist.node.Node;
 import egoist.node.PartialViewSettings;
 import egoist.node.client.NodePresence;
 import egoist.node.config.ConfigSource;
+import egoist.node.config.LinkDefaults;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.NodeFormat;
@@ -33,6 +34,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +96,7 @@ final class DevCommand implements Callable<Integer> {
             names = "--k",
             paramLabel = "K",
             description = "Number of links per node, as in 'deploy'. A link that is used both ways counts twice"
-                    + " (default: " + DegreeNotes.BOTH_WAYS_DEGREE + ", or " + SMALL_DEGREE
+                    + " (default: " + LinkDefaults.DEGREE + ", or " + SMALL_DEGREE
                     + " with fewer than eight nodes).")
     private @Nullable Integer degree;
 
@@ -117,7 +119,7 @@ final class DevCommand implements Callable<Integer> {
             names = "--policy",
             paramLabel = "POLICY",
             description = "Policy that chooses the links: a name, a script, a Java file, a jar, or a scenario's entry"
-                    + " with options (default: " + DegreeNotes.RECOMMENDED_POLICY + ", or " + PartialViewSettings.POLICY
+                    + " with options (default: " + LinkDefaults.POLICY + ", or " + PartialViewSettings.POLICY
                     + " with a partial view).")
     private @Nullable String policy;
 
@@ -314,18 +316,17 @@ final class DevCommand implements Callable<Integer> {
 
     /** Returns k, whose default is the same for all policies. */
     private int degree() {
-        int usual = Integer.parseInt(DegreeNotes.BOTH_WAYS_DEGREE);
-        return Objects.requireNonNullElse(degree, nodes > usual + 1 ? usual : SMALL_DEGREE);
+        return Objects.requireNonNullElse(degree, nodes > LinkDefaults.DEGREE + 1 ? LinkDefaults.DEGREE : SMALL_DEGREE);
     }
 
     private PeerRecipe recipe() {
         // The variables of a real node on this machine must not affect the demonstration overlay.
         Map<String, String> environment = new HashMap<>(System.getenv());
         NodeFormat.settings().forEach(setting -> environment.remove(setting.variable()));
-        String usual = view.equals("partial") ? PartialViewSettings.POLICY : DegreeNotes.RECOMMENDED_POLICY;
-        List<GivenSetting> flags = List.of(
-                GivenSetting.flag("--view", NodeFormat.VIEW, view),
-                GivenSetting.flag("--policy", "policy", Objects.requireNonNullElse(policy, usual)));
+        List<GivenSetting> flags = new ArrayList<>(List.of(GivenSetting.flag("--view", NodeFormat.VIEW, view)));
+        if (policy != null) {
+            flags.add(GivenSetting.flag("--policy", "policy", policy));
+        }
         PeerRecipe given = ConfigSource.valid(new NodeConfigReader(environment).read(null, flags))
                 .recipe();
         try {

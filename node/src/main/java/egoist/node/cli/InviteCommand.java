@@ -273,11 +273,11 @@ final class InviteCommand implements Callable<Integer> {
                     .install(given, guest, replaceFounder, err());
         }
         boolean isNew = folder == null || folder.certificates().size() == 1;
-        setup.links().found(isNew);
+        setup.links().found(setup.planned());
         if (!isNew && !setup.isGiven("policy")) {
             Terminal.say(
                     err(),
-                    "note: this overlay has members already, so the node gets one-way links unless a policy was"
+                    "note: this overlay has members already, so the node gets the default policy unless one was"
                             + " deployed. If their node.yaml sets policy and k, copy those to this one");
         }
         NodeConfig config = setup.write();
@@ -378,7 +378,7 @@ final class InviteCommand implements Callable<Integer> {
                 && config.settings().stream()
                         .anyMatch(one -> one.path().matches(TokenLinks.KEYS)
                                 && !one.origin().isDefault())) {
-            return TokenLinks.ofNewOverlay(config);
+            return TokenLinks.of(config);
         }
         if (running != null) {
             return TokenLinks.of(running, config);

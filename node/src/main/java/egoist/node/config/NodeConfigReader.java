@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -67,7 +68,9 @@ public final class NodeConfigReader {
 
         @Override
         public Map<String, Object> fittedDefaults(Section root) {
-            return PartialViewChecks.defaults(root);
+            Map<String, Object> fitted = new HashMap<>(LinkDefaults.fitted(root));
+            fitted.putAll(PartialViewChecks.defaults(root));
+            return fitted;
         }
     }
 

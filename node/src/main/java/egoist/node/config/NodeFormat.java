@@ -5,6 +5,7 @@ import egoist.config.Key;
 import egoist.config.Shape;
 import egoist.node.Endpoint;
 import egoist.node.NodeLimits;
+import egoist.node.PartialViewSettings;
 import egoist.node.stream.rule.StreamRules;
 import egoist.program.NodePrograms;
 import egoist.protocol.PeerConfig;
@@ -142,19 +143,22 @@ public final class NodeFormat {
                         "file that records every protocol input, for 'egoist sim replay'; empty for none")),
                 Key.block("overlay", overlay(), "the overlay to join"),
                 Key.block("http-proxy", httpProxy(), "an HTTP proxy for the connections to other nodes"),
-                Key.of(
-                        Parameter.integer(
-                                "k",
-                                5,
-                                1,
-                                64,
-                                "maximum number of neighbours that this node chooses; k / 2, rounded down, if links are used both ways")),
+                Key.of(Parameter.integer(
+                        "k",
+                        LinkDefaults.DEGREE,
+                        1,
+                        64,
+                        "maximum number of neighbours that this node chooses; k / 2, rounded down, if links are used both ways;"
+                                + " with one-way links and a full view, the default is "
+                                + LinkDefaults.ONE_WAY_DEGREE)),
                 new Key(
                         "policy",
                         new Shape.Selected(POLICIES, "policy", List.of(LABEL), programs.policies()),
-                        "best-response",
+                        LinkDefaults.POLICY,
                         false,
-                        "policy that chooses the neighbours"),
+                        "policy that chooses the neighbours; the default is " + LinkDefaults.ONE_WAY_POLICY
+                                + " with another metric than delay or a k below " + LinkDefaults.MIN_TWO_WAY_DEGREE
+                                + ", and " + PartialViewSettings.POLICY + " with a partial view"),
                 Key.selected("metric", selected(METRICS, "metric"), "metric that defines the cost of a link"),
                 Key.block("links", links(), "manual overrides for links to particular nodes"),
                 Key.of(Parameter.text(

@@ -11,7 +11,6 @@ import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.runtime.Budgeted;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -29,21 +28,10 @@ final class PartialViewChecks {
     }
 
     static Map<String, Object> defaults(Section root) {
-        Map<String, Object> defaults = new HashMap<>();
-        if (!isPartial(root)) {
-            return defaults;
-        }
-        if (root.origin("policy").isDefault()) {
-            defaults.put("policy", PartialViewSettings.POLICY);
-        }
-        if (root.origin("k").isDefault()) {
-            defaults.put("k", (long) PartialViewSettings.DEGREE);
-        }
-        if (root.sound(MessageKeys.BLOCK)
-                && root.section(MessageKeys.BLOCK).origin("forwarding").isDefault()) {
-            defaults.put(MessageKeys.BLOCK + ".forwarding", PartialViewSettings.FORWARDING);
-        }
-        return defaults;
+        boolean needsRule = isPartial(root)
+                && root.sound(MessageKeys.BLOCK)
+                && root.section(MessageKeys.BLOCK).origin("forwarding").isDefault();
+        return needsRule ? Map.of(MessageKeys.BLOCK + ".forwarding", PartialViewSettings.FORWARDING) : Map.of();
     }
 
     static List<Problem> problems(Section root) {

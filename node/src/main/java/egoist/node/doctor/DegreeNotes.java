@@ -1,6 +1,7 @@
 package egoist.node.doctor;
 
 import egoist.node.PartialViewSettings;
+import egoist.node.config.LinkDefaults;
 import egoist.node.identity.PolicyEntry;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
@@ -17,16 +18,11 @@ import tools.jackson.databind.JsonNode;
 /**
  * Produces warnings for the operator about a node's neighbour selection policy and its number of links, k. For example,
  * it warns that an odd k is rounded down if the policy uses links in both directions, because each such link counts as
- * two. This class also defines the policy and k that are recommended for a new overlay.
+ * two.
  */
 public final class DegreeNotes {
-    /** The policy of a new overlay. */
-    public static final String RECOMMENDED_POLICY = "balanced-best-response";
-
     /** The policy that stored tokens and configurations of versions 0.7 to 0.12 name, or imply, for two-way links. */
     public static final String BOTH_WAYS_POLICY = "{policy: best-response, links: both-ways}";
-
-    public static final String BOTH_WAYS_DEGREE = "6";
 
     private DegreeNotes() {}
 
@@ -36,7 +32,7 @@ public final class DegreeNotes {
 
     /** Returns the policy to suggest to an overlay with the view of this recipe. */
     public static String recommendedPolicy(PeerRecipe recipe) {
-        return recipe.hasPartialView() ? PartialViewSettings.POLICY : RECOMMENDED_POLICY;
+        return recipe.hasPartialView() ? PartialViewSettings.POLICY : LinkDefaults.POLICY;
     }
 
     /** Returns how many links the policy lets a node accept. */
@@ -72,7 +68,7 @@ public final class DegreeNotes {
         return List.of(
                 missing + ", so messages arrive late there. If that lasts, set 'policy: " + recommendedPolicy(recipe)
                         + "' and 'k: "
-                        + BOTH_WAYS_DEGREE + "' on " + (isBothWays(recipe) ? "the other members" : "all members")
+                        + LinkDefaults.DEGREE + "' on " + (isBothWays(recipe) ? "the other members" : "all members")
                         + ", with 'egoist node deploy' or with 'egoist node reload' on each");
     }
 

@@ -2,6 +2,7 @@ package egoist.node.fleet;
 
 import egoist.cli.UserError;
 import egoist.io.Shell;
+import egoist.node.config.LinkDefaults;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeFormat;
 import egoist.node.doctor.DegreeNotes;
@@ -23,26 +24,13 @@ import tools.jackson.databind.JsonNode;
 /**
  * Writes into a node's configuration file the settings by which the node chooses its neighbours, such as the policy and
  * the number of links. It is used when the node creates or joins an overlay. Each setting that the operator has not
- * chosen is inherited from the node that sent the invitation, or gets a recommended value if the overlay is new. A
+ * chosen is inherited from the node that sent the invitation, or gets its default if the overlay is new. A
  * comment in the file lists the inherited values, so that later commands can tell them from the operator's own choices.
  */
 public final class LinkSetup {
-    /** With a smaller k, a node that uses its links both ways would open only one. */
-    private static final int MIN_DEGREE = 4;
-
-    private static final TokenLinks NEW_OVERLAY = new TokenLinks(
-            true, Map.of("policy.policy", DegreeNotes.RECOMMENDED_POLICY, "k", DegreeNotes.BOTH_WAYS_DEGREE));
-
     /** The settings of an overlay whose tokens state only that its links carry traffic both ways. */
     private static final TokenLinks EARLIER_OVERLAY = new TokenLinks(
-            true,
-            Map.of(
-                    "policy.policy",
-                    TokenLinks.DEFAULT_POLICY,
-                    "policy.links",
-                    "both-ways",
-                    "k",
-                    DegreeNotes.BOTH_WAYS_DEGREE));
+            true, Map.of("policy.policy", LinkDefaults.ONE_WAY_POLICY, "policy.links", "both-ways", "k", "6"));
 
     /**
      * Begins the comment that lists the inherited values. A setting that differs from this list was edited by the
@@ -71,16 +59,13 @@ public final class LinkSetup {
      * as inherited even if the command line gives them, and a deployment replaces them. A policy that is a user's
      * program is not marked, and neither is a value that the operator wrote into the package's example file.
      *
-     * @param isNew whether the overlay has no members yet, and so can begin with the recommended settings
+     * @param planned the settings of the file and the command line together
      */
-    public void found(boolean isNew) {
-        if (isNew && !given.recipe().hasPartialView()) { // the defaults of a partial view are the recommended ones
-            inheritUnlessRuledOut(NEW_OVERLAY);
-        }
+    public void found(NodeConfig planned) {
         Map<String, String> inherited = inheritedIn(text);
-        TokenLinks.ofNewOverlay(given).stated().forEach((key, value) -> {
+        TokenLinks.of(planned).stated().forEach((key, value) -> {
             boolean isOverlays =
-                    key.equals("k") || (key.equals("policy") && given.recipe().own() == null);
+                    key.equals("k") || (key.equals("policy") && planned.recipe().own() == null);
             boolean isInFile = given(key).isEmpty() && chosen(key).isPresent();
             if (isOverlays && !isInFile) {
                 text.setYaml(key, value);
@@ -88,15 +73,6 @@ public final class LinkSetup {
             }
         });
         markInherited(inherited);
-    }
-
-    private void inheritUnlessRuledOut(TokenLinks overlay) {
-        boolean fewLinks = chosen("k")
-                .filter(k -> k.matches("[0-9]") && Integer.parseInt(k) < MIN_DEGREE)
-                .isPresent();
-        if (chosen("policy").isEmpty() && chosen("metric").orElse("delay").equals("delay") && !fewLinks) {
-            inherit(overlay);
-        }
     }
 
     /**
@@ -114,9 +90,18 @@ public final class LinkSetup {
         }
         if (!inviter.values().isEmpty()) {
             inherit(inviter);
-        } else if (inviter.bothWays()) {
-            inheritUnlessRuledOut(EARLIER_OVERLAY);
+        } else if (inviter.bothWays() && !rulesOutTwoWayLinks()) {
+            inherit(EARLIER_OVERLAY);
         }
+    }
+
+    private boolean rulesOutTwoWayLinks() {
+        boolean fewLinks = chosen("k")
+                .filter(k -> k.matches("[0-9]") && Integer.parseInt(k) < LinkDefaults.MIN_TWO_WAY_DEGREE)
+                .isPresent();
+        return fewLinks
+                || chosen("policy").isPresent()
+                || !chosen("metric").orElse("delay").equals("delay");
     }
 
     private void inherit(TokenLinks overlay) {
@@ -165,7 +150,7 @@ public final class LinkSetup {
     static Map<String, String> inheritedIn(ConfigFile text) {
         // Versions up to 0.11 wrote only these two, and no comment.
         String earlier = text.isWrittenAs("policy", DegreeNotes.BOTH_WAYS_POLICY)
-                ? "policy=" + DegreeNotes.BOTH_WAYS_POLICY + "; k=" + DegreeNotes.BOTH_WAYS_DEGREE
+                ? "policy=" + DegreeNotes.BOTH_WAYS_POLICY + "; k=6"
                 : "";
         Map<String, String> unchanged = new LinkedHashMap<>();
         for (String setting : text.comment(INHERITED).orElse(earlier).split("; ", -1)) {

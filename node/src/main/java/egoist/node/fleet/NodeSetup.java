@@ -318,7 +318,8 @@ public final class NodeSetup implements AutoCloseable {
         return true;
     }
 
-    private NodeConfig planned() {
+    /** Returns the configuration that {@link #write} would write now. */
+    public NodeConfig planned() {
         return ConfigSource.valid(reader.readPlanned(text.source()));
     }
 

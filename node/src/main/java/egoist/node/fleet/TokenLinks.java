@@ -1,5 +1,6 @@
 package egoist.node.fleet;
 
+import egoist.node.config.LinkDefaults;
 import egoist.config.Origin;
 import egoist.config.Setting;
 import egoist.node.PartialViewSettings;
@@ -41,8 +42,6 @@ import tools.jackson.databind.JsonNode;
  *     empty if the token states none
  */
 public record TokenLinks(boolean bothWays, Map<String, String> values) {
-    static final String DEFAULT_POLICY = PeerRecipe.bestResponse(1).policy();
-
     public static final TokenLinks NONE = new TokenLinks(false, Map.of());
 
     /** Matches the keys of link settings. */
@@ -60,19 +59,6 @@ public record TokenLinks(boolean bothWays, Map<String, String> values) {
                 .forEach(
                         one -> add(values, one.path(), one.value(), one.origin().isDefault()));
         return new TokenLinks(DegreeNotes.isBothWays(config.recipe()), values);
-    }
-
-    /**
-     * Returns the settings of a command line. If it gives a policy with two-way links but no k, the recommended k is
-     * used.
-     */
-    public static TokenLinks ofNewOverlay(NodeConfig given) {
-        TokenLinks links = of(given);
-        Map<String, String> values = new TreeMap<>(links.values);
-        if (links.bothWays && given.settingsOf("k").get(0).origin().isDefault()) {
-            values.put("k", DegreeNotes.BOTH_WAYS_DEGREE);
-        }
-        return new TokenLinks(links.bothWays, values);
     }
 
     /** Returns the settings in effect, which may come from flags or variables that only the node's process has. */
@@ -155,7 +141,7 @@ public record TokenLinks(boolean bothWays, Map<String, String> values) {
     Map<String, String> accepted() {
         Map<String, String> accepted = stated();
         accepted.keySet().removeIf(key -> !accepts(key, values.getOrDefault(key, "")));
-        String ofFullView = bothWays ? DegreeNotes.BOTH_WAYS_POLICY : DEFAULT_POLICY;
+        String ofFullView = bothWays ? DegreeNotes.BOTH_WAYS_POLICY : LinkDefaults.ONE_WAY_POLICY;
         accepted.putIfAbsent("policy", hasPartialView() ? PartialViewSettings.POLICY : ofFullView);
         return accepted;
     }

@@ -177,10 +177,10 @@ class CaRenewCommandTest {
         for (String file : List.of("node.yaml", "server.p12", "server.password", "ca.crt", "deny-list")) {
             Files.delete(directory.resolve(file));
         }
-        assertTrue(node("invite", "--for=unused").err().contains("replaces the earlier server"));
+        String said = node("invite", "--for=unused").err();
         assertTrue(
-                Files.readAllLines(directory.resolve("node.yaml")).contains("policy: best-response"),
-                "the overlay is not new");
+                said.contains("replaces the earlier server") && said.contains("this overlay has members already"),
+                said);
         List<RevocationList> lists = RevocationStore.read(directory.resolve("egoist-data"), List.of(authority("ca")));
         assertNotNull(lists.get(0).revocationOf(lost));
     }

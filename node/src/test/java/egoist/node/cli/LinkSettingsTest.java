@@ -22,6 +22,7 @@ import egoist.protocol.policy.WiringPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -54,6 +56,29 @@ class LinkSettingsTest extends InvitingMachines {
                 List.of("both ways 6", "both ways 6", "both ways 8", "both ways 3", "one way 6"),
                 Stream.of("a", "b", "c", "d", "e").map(this::links).toList());
         assertEquals("balanced-best-response", config("c").recipe().policy());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "metric: delay, balanced-best-response, 6",
+        "k: 4, balanced-best-response, 4",
+        "k: 3, best-response, 3",
+        "metric: load, best-response, 5",
+        "policy: k-closest, k-closest, 5",
+        "policy: best-response-both-ways, best-response-both-ways, 6",
+        "protocol.view: partial, bounded-best-response, 6"
+    })
+    void aHandWrittenFileAndAFounderGetTheSameLinks(String setting, String policy, int k) throws IOException {
+        Files.createDirectories(directory.resolve("by-hand"));
+        Files.writeString(file("by-hand"), setting + "\nsecurity.insecure: true\n");
+        Files.createDirectories(directory.resolve("example"));
+        Files.writeString(file("example"), Files.readString(Path.of("packaging/node.yaml")).replace("\nmetric: delay", "\n" + setting));
+        invite("example", "--advertise=a.example");
+        invite("flag", "--" + setting.replace(": ", "="));
+        for (String machine : List.of("by-hand", "example", "flag")) {
+            PeerRecipe recipe = config(machine).recipe();
+            assertEquals(List.of(policy, k), List.of(recipe.policy(), recipe.degree()), machine);
+        }
     }
 
     @Test
@@ -233,7 +258,7 @@ class LinkSettingsTest extends InvitingMachines {
     void theHelpGivesTheKThatAFounderGets() {
         invite("a");
         String help = CommandRun.with(Map.of(), "invite", "--help").out().replaceAll("\\s+", " ");
-        assertTrue(help.contains("both ways (default: " + config("a").recipe().degree() + ","), help);
+        assertTrue(help.contains(" (default: " + config("a").recipe().degree() + ")"), help);
     }
 
     @Test
@@ -248,14 +273,14 @@ class LinkSettingsTest extends InvitingMachines {
     void aFounderKeepsWhatItsOperatorHasWrittenIntoThePackagesExample() throws IOException {
         String example = Files.readString(Path.of("packaging/node.yaml"));
         Map<String, String> edited = Map.of(
-                "a", example.replace("k: 5", "k: 8"),
-                "b", example.replace("policy: best-response", "policy: {policy: best-response, links: both-ways}"));
+                "a", example.replace("# k: 6", "k: 8"),
+                "b", example.replace("# policy: balanced-best-response", "policy: best-response"));
         for (var machine : edited.entrySet()) {
             Files.createDirectories(directory.resolve(machine.getKey()));
             Files.writeString(file(machine.getKey()), machine.getValue());
             invite(machine.getKey(), "--advertise=a.example");
         }
-        assertEquals(List.of("both ways 8", "both ways 5"), List.of(links("a"), links("b")));
+        assertEquals(List.of("both ways 8", "one way 5"), List.of(links("a"), links("b")));
     }
 
     @Test

@@ -123,7 +123,7 @@ class StreamSettingsTest {
                 text.append(setting.path() + ": " + setting.defaultValue() + "\n");
             }
         }
-        assertEquals(settings("k: 5"), settings(text.toString()));
+        assertEquals(settings("k: 6"), settings(text.toString()));
     }
 
     @ParameterizedTest

@@ -114,7 +114,10 @@ class StoredInvitationTest {
         String token = Files.readString(folder.resolve("key/token"));
         Invitation now = Invitation.parse(run("", "invite", "key/server", "--api.listen="));
         assertEquals(token.strip(), new Invitation(now.overlay(), now.addresses(), now.secret()).token());
-        assertEquals(new TokenLinks(false, Map.of("policy.policy", "best-response", "k", "5")), now.links());
+        assertEquals(
+                new TokenLinks(true, Map.of("policy.policy", "balanced-best-response", "k", "6")),
+                now.links(),
+                "the file sets neither");
         run(token, "join", "new", "--name=new");
         assertEquals(-1, Files.mismatch(folder.resolve("key/server/overlay.key"), folder.resolve("new/overlay.key")));
         assertEquals(List.of(config("key/server").listen()), config("new").bootstraps());

@@ -27,9 +27,8 @@ class PolicyProfileTest {
     /** The files that may contain the names of some policies without testing for them, each with a pattern. */
     private static final Map<String, String> OTHER_USES = Map.of(
             "PeerRecipe.java", "best-response", // the default of a peer
-            "NodeFormat.java", "best-response", // the default of a node
+            "LinkDefaults.java", "(balanced-)?best-response", // the defaults of a node
             "PartialViewSettings.java", "bounded-best-response", // the default of a node with a partial view
-            "DegreeNotes.java", "balanced-best-response", // the default of a new overlay
             "StudyPolicies.java", ".*", // a declaration for nodes, which have no profiles
             "DataCommand.java", "wirings", // the policy whose reader shows a file of links
             "EngineAnswers.java", "best-response", // a query that scripts can send

@@ -4,8 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.config.Checked;
-import egoist.node.PartialViewSettings;
-import egoist.node.doctor.DegreeNotes;
+import egoist.node.config.LinkDefaults;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.Sweep;
 import java.nio.file.Path;
@@ -22,14 +21,13 @@ class DefaultDegreeTest {
     @Test
     void withFullViews() {
         assertEquals(
-                List.of(Integer.valueOf(DegreeNotes.BOTH_WAYS_DEGREE)),
-                read("peers: 20").orThrow().base().degrees());
+                List.of(LinkDefaults.DEGREE), read("peers: 20").orThrow().base().degrees());
     }
 
     @Test
     void withPartialViews() {
         assertEquals(
-                List.of(PartialViewSettings.DEGREE),
+                List.of(LinkDefaults.DEGREE),
                 read("peers: 20, protocol: {view: partial}").orThrow().base().degrees());
     }
 
