@@ -70,7 +70,7 @@ public interface NodePeer extends OverlayPeer {
 
     /**
      * Reports that a copy of a published message has arrived from a neighbour. Only a peer with a partial view needs
-     * this; the other gets the arrivals from {@link Environment#withDeliveryCosts}.
+     * this; the other gets the arrivals from {@link DriverFacts#withDeliveryCosts}.
      */
     default void delivered(int from, long messageId) {}
 }

@@ -8,8 +8,10 @@
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>For drivers: {@code StateMachine}, {@code OverlayPeer}, {@code NodePeer}, {@code Environment}, {@code Timer} and
- *       {@code PeerStatus}, which is filled from {@code Counters}.
+ *   <li>For drivers: {@code StateMachine}, {@code OverlayPeer}, {@code NodePeer}, {@code Timer} and {@code PeerStatus},
+ *       which is filled from {@code Counters}.
+ *   <li>A driver implements {@code Environment} and its parts {@code PeerListener}, {@code DriverFacts} and
+ *       {@code PingShortcuts}, with the help of {@code BasicEnvironment} or {@code ForwardingEnvironment}.
  *   <li>Configuration: {@code PeerConfig}, {@code ProtocolKeys}, {@code PeerRecipe}, {@code PartialViewNeeds}, {@code RingOrder} and
  *       {@code LinkBias}.
  *   <li>{@code Bootstrap} is the server from which new peers get a list of members.

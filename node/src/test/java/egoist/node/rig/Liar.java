@@ -1,11 +1,10 @@
 package egoist.node.rig;
 
 import egoist.protocol.Environment;
-import egoist.protocol.Timer;
+import egoist.protocol.ForwardingEnvironment;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.DatabaseSync;
 import egoist.protocol.message.Message;
-import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,7 +15,7 @@ import java.util.TreeMap;
  * announces a tenth of each real cost, and invents cheap links to all nodes it knows. The lies are consistent and
  * validly signed.
  */
-public class Liar implements Environment {
+public class Liar extends ForwardingEnvironment {
     private static final int SHARE = 10;
     private static final int INVENTED_MICROS = 1000;
     private static final int MAX_LINKS = 40;
@@ -28,6 +27,7 @@ public class Liar implements Environment {
     private final Map<Long, Announcement> announced = new HashMap<>();
 
     public Liar(Environment world) {
+        super(world);
         this.world = world;
     }
 
@@ -69,25 +69,5 @@ public class Liar implements Environment {
         } else {
             world.send(to, message);
         }
-    }
-
-    @Override
-    public long nowMicros() {
-        return world.nowMicros();
-    }
-
-    @Override
-    public void wake(Timer timer, long delayMicros) {
-        world.wake(timer, delayMicros);
-    }
-
-    @Override
-    public void solve(WiringProblem problem) {
-        world.solve(problem);
-    }
-
-    @Override
-    public double localLoad() {
-        return world.localLoad();
     }
 }

@@ -1,16 +1,18 @@
 package egoist.journal;
 
 import egoist.cli.Version;
+import egoist.protocol.DriverFacts;
 import egoist.protocol.Environment;
+import egoist.protocol.ForwardingEnvironment;
 import egoist.protocol.LinkBias;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
+import egoist.protocol.PingShortcuts;
 import egoist.protocol.RingOrder;
 import egoist.protocol.StateMachine;
 import egoist.protocol.Timer;
 import egoist.protocol.fullview.Peer;
 import egoist.protocol.message.Message;
-import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Arrivals;
 import egoist.protocol.policy.WiringProblem;
@@ -241,8 +243,25 @@ public final class JournaledPeer implements StateMachine {
 
     /**
      * An environment that forwards the peer's calls to the real environment, and hashes those calls for the journal.
+     * Reports only describe the other outputs, so they are not hashed.
      */
-    private final class Recorder implements Environment {
+    private final class Recorder extends ForwardingEnvironment implements DriverFacts {
+        Recorder() {
+            super(environment);
+        }
+
+        /** Answers only what a replay can answer too. */
+        @Override
+        public DriverFacts facts() {
+            return this;
+        }
+
+        /** A predicted ping would be missing from the journal. */
+        @Override
+        public PingShortcuts pings() {
+            return PingShortcuts.NONE;
+        }
+
         @Override
         public long nowMicros() {
             return nowMicros;
@@ -275,8 +294,11 @@ public final class JournaledPeer implements StateMachine {
         /** Passes on only what the journal can record. */
         @Override
         public WiringProblem withDeliveryCosts(WiringProblem problem) {
-            Arrivals observed =
-                    environment.withDeliveryCosts(problem).observations().arrivals();
+            Arrivals observed = environment
+                    .facts()
+                    .withDeliveryCosts(problem)
+                    .observations()
+                    .arrivals();
             if (observed != null) {
                 lines.accept(DELIVERIES + JournalText.of(observed));
                 return observed.addTo(problem);
@@ -286,28 +308,7 @@ public final class JournaledPeer implements StateMachine {
 
         @Override
         public boolean carriesBack(int opener, boolean own) {
-            return environment.carriesBack(opener, own);
-        }
-
-        /** Reports only describe the other outputs, so they are not hashed. */
-        @Override
-        public void linkChanged(OverlayEvent.Kind kind, int other, OverlayEvent.Cause cause) {
-            environment.linkChanged(kind, other, cause);
-        }
-
-        @Override
-        public void inLinkJudged(int opener, boolean rejected) {
-            environment.inLinkJudged(opener, rejected);
-        }
-
-        @Override
-        public void letterDropped() {
-            environment.letterDropped();
-        }
-
-        @Override
-        public void recorded(String name, double value) {
-            environment.recorded(name, value);
+            return environment.facts().carriesBack(opener, own);
         }
 
         @Override

@@ -1,7 +1,7 @@
 package egoist.journal;
 
 import egoist.cli.Version;
-import egoist.protocol.Environment;
+import egoist.protocol.BasicEnvironment;
 import egoist.protocol.LinkBias;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
@@ -384,7 +384,7 @@ public final class Replay {
     }
 
     /** An environment that supplies the logged time and load and discards the peer's output. */
-    private final class ReplayedEnvironment implements Environment {
+    private final class ReplayedEnvironment extends BasicEnvironment {
         /** Null if the links of all peers carry traffic as those of this peer do. */
         private final @Nullable IntPredicate carriesBack;
 

@@ -3,8 +3,8 @@ package egoist.journal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.BasicEnvironment;
 import egoist.protocol.Bootstrap;
-import egoist.protocol.Environment;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.Timer;
@@ -31,7 +31,7 @@ class JournalOfCurrentLinksTest {
         }
     }
 
-    private static final class World implements Environment {
+    private static final class World extends BasicEnvironment {
         final List<WiringProblem> problems = new ArrayList<>();
         long now;
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import egoist.protocol.BasicEnvironment;
 import egoist.protocol.Bootstrap;
 import egoist.protocol.Environment;
 import egoist.protocol.LinkBias;
@@ -30,7 +31,7 @@ class JournalOfDeliveriesTest {
     private long now;
 
     /** The lower neighbour is always late. */
-    private final Environment world = new Environment() {
+    private final Environment world = new BasicEnvironment() {
         @Override
         public long nowMicros() {
             return now;

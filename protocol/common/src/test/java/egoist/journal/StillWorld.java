@@ -1,12 +1,12 @@
 package egoist.journal;
 
-import egoist.protocol.Environment;
+import egoist.protocol.BasicEnvironment;
 import egoist.protocol.Timer;
 import egoist.protocol.message.Message;
 import egoist.protocol.policy.WiringProblem;
 
 /** A peer environment for tests that discards the peer's output and delivers no events. */
-final class StillWorld implements Environment {
+final class StillWorld extends BasicEnvironment {
     long now;
 
     @Override

@@ -93,7 +93,7 @@ final class ConnectingLinks {
 
     RescueLinks rescues(WiringProblem problem) {
         int[] inbound = Arrays.stream(links.incomingIds())
-                .filter(neighbour -> environment.carriesBack(neighbour, bothWays()))
+                .filter(neighbour -> environment.facts().carriesBack(neighbour, bothWays()))
                 .toArray();
         return new RescueLinks(problem, inbound, hasRing());
     }

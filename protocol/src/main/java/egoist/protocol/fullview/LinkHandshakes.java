@@ -138,7 +138,9 @@ final class LinkHandshakes {
     /** Closes this peer's link to a neighbour. */
     void close(Link link, Cause cause) {
         if (link.own == Own.OPEN) {
-            environment.linkChanged(OverlayEvent.Kind.CLOSE, link.neighbour, link.ownDonated ? Cause.RING : cause);
+            environment
+                    .listener()
+                    .linkChanged(OverlayEvent.Kind.CLOSE, link.neighbour, link.ownDonated ? Cause.RING : cause);
         }
         link.own = Own.NONE;
         link.ownDonated = false;
@@ -149,10 +151,12 @@ final class LinkHandshakes {
     void onLinkOpen(int from, LinkOpen open) {
         membership.heardUnasked(from);
         news.contacted();
-        environment.inLinkJudged(from, false);
+        environment.listener().inLinkJudged(from, false);
         Link link = links.find(from);
         int limit = open.donated() ? config.maxInLinks() : Math.min(config.maxInLinks(), policyInLinks);
-        if ((link == null || !link.incoming) && links.incoming() >= limit && !environment.isFirstLink(from)) {
+        if ((link == null || !link.incoming)
+                && links.incoming() >= limit
+                && !environment.facts().isFirstLink(from)) {
             environment.send(from, new Nack(Nack.Reason.FULL, "no room for more in-links"));
             return;
         }
@@ -194,7 +198,7 @@ final class LinkHandshakes {
     void refuse(int from) {
         membership.heardUnasked(from);
         news.contacted();
-        environment.inLinkJudged(from, true);
+        environment.listener().inLinkJudged(from, true);
         environment.send(from, new Nack(Nack.Reason.FULL, "the policy refuses this link"));
     }
 
@@ -202,7 +206,7 @@ final class LinkHandshakes {
     void evict(int peer) {
         Link link = links.find(peer);
         if (link != null && link.incoming) {
-            environment.inLinkJudged(peer, true);
+            environment.listener().inLinkJudged(peer, true);
             environment.send(peer, new Nack(Nack.Reason.FULL, "the policy closed this link"));
             dropIncoming(link);
         }
@@ -221,10 +225,12 @@ final class LinkHandshakes {
             link.opening(environment.nowMicros());
             link.own = Own.OPEN;
             counters.linksOpened++;
-            environment.linkChanged(
-                    OverlayEvent.Kind.OPEN,
-                    from,
-                    link.ownDonated ? Cause.RING : link.drawn ? Cause.START : Cause.CHOICE);
+            environment
+                    .listener()
+                    .linkChanged(
+                            OverlayEvent.Kind.OPEN,
+                            from,
+                            link.ownDonated ? Cause.RING : link.drawn ? Cause.START : Cause.CHOICE);
             links.changed();
             news.linkOpened();
         }
@@ -250,7 +256,7 @@ final class LinkHandshakes {
         if (link != null && link.own != Own.NONE && nack.reason() != Nack.Reason.TOO_MUCH) {
             counters.refusals++;
             if (link.own == Own.OPENING) {
-                environment.linkChanged(OverlayEvent.Kind.REFUSE, from, Cause.LIMIT);
+                environment.listener().linkChanged(OverlayEvent.Kind.REFUSE, from, Cause.LIMIT);
             }
             news.linkLost(link, true);
         }

@@ -234,7 +234,9 @@ final class LinkMover {
         chosen = chosen.without(link.neighbour);
         if (wasOpen) {
             counters.linksLost++;
-            environment.linkChanged(OverlayEvent.Kind.CLOSE, link.neighbour, refusal ? Cause.LIMIT : Cause.TIMEOUT);
+            environment
+                    .listener()
+                    .linkChanged(OverlayEvent.Kind.CLOSE, link.neighbour, refusal ? Cause.LIMIT : Cause.TIMEOUT);
             own.changed();
         }
         settle();

@@ -158,7 +158,7 @@ final class LinkProber {
      */
     void verify(int id) {
         if (membership.alive(id) && !restarts.awaited(id)) {
-            environment.irregular(id);
+            environment.pings().irregular(id);
             lostOnce.set(id);
             extraDue.set(id);
         }
@@ -192,7 +192,7 @@ final class LinkProber {
     /** Forgets the measurements of a member that died or left. */
     void forget(int id) {
         applyPrediction(id);
-        environment.irregular(id);
+        environment.pings().irregular(id);
         costs.clear(id);
         unanswered.clear(id);
         unansweredAgain.clear(id);
@@ -285,7 +285,7 @@ final class LinkProber {
         int to = schedule.end(ticks);
         foreseen.begin(first, to, now);
         if (predictsPings) {
-            counters.pingsSent += environment.foresee(foreseen);
+            counters.pingsSent += environment.pings().foresee(foreseen);
         }
         Message probe = probe(now);
         long rotation = schedule.rotation(ticks);
@@ -346,7 +346,7 @@ final class LinkProber {
             for (int id = foreseen.first(); id < foreseen.end(); id++) {
                 applyPrediction(id);
                 if (foreseen.has(id) && !foreseen.measures() && Smoothing.value(costs.get(id)) >= arrived) {
-                    environment.irregular(id);
+                    environment.pings().irregular(id);
                 }
             }
             foreseen.countAnswers(health);
@@ -409,7 +409,7 @@ final class LinkProber {
     }
 
     private void send(int id, Message probe) {
-        environment.irregular(id);
+        environment.pings().irregular(id);
         counters.pingsSent++;
         environment.send(id, probe);
     }
@@ -425,7 +425,7 @@ final class LinkProber {
         if (foreseen.has(from)) {
             // This pong is a late reply to an earlier ping. It also counts as the reply to the current ping, whose
             // result the simulator had predicted.
-            environment.irregular(from);
+            environment.pings().irregular(from);
         }
         boolean watched = losses.answered(from, sentMicros);
         boolean asked = watched || unanswered.get(from) || unansweredAgain.get(from);
@@ -455,7 +455,7 @@ final class LinkProber {
         boolean open = restarts.noted(from) || unanswered.get(from) || unansweredAgain.get(from) || lostOnce.get(from);
         boolean predictable = predictsPings && !open && foreseen.allows(roundTrip);
         if (predictable && costs.get(from) != Smoothing.NONE && membership.regular(from)) {
-            environment.regular(from);
+            environment.pings().regular(from);
         }
     }
 

@@ -38,7 +38,10 @@ final class LinkRequests {
 
     void onLinkOpen(int from, LinkOpen open) {
         InLinkRule rule = context.ownPolicy().inLinkRule();
-        if (rule == null || open.donated() || handshakes.hasChosenThis(from) || environment.isFirstLink(from)) {
+        if (rule == null
+                || open.donated()
+                || handshakes.hasChosenThis(from)
+                || environment.facts().isFirstLink(from)) {
             handshakes.onLinkOpen(from, open);
         } else if (waiting.put(from, open.digest()) == null) {
             ask(rule, from);

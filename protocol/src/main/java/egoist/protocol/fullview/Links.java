@@ -163,9 +163,9 @@ final class Links {
         }
         if (!Arrays.equals(targets, 0, count, floodTargets, 0, floodTargets.length)) {
             floodTargets = Arrays.copyOf(targets, count);
-            environment.floodTargetsChanged();
+            environment.listener().floodTargetsChanged();
         }
-        environment.carryingChanged();
+        environment.listener().carryingChanged();
     }
 
     /**
@@ -236,7 +236,7 @@ final class Links {
                 } else {
                     chosen[chosenCount++] = link.neighbour;
                 }
-            } else if (room > 0 && link.incoming && environment.carriesBack(link.neighbour, usedBothWays)) {
+            } else if (room > 0 && link.incoming && environment.facts().carriesBack(link.neighbour, usedBothWays)) {
                 room--;
                 chosen[chosenCount++] = link.neighbour;
             }

@@ -363,7 +363,7 @@ final class Membership {
         if (id == self) {
             return;
         }
-        environment.irregular(id);
+        environment.pings().irregular(id);
         known.clear(id);
         unproven.clear(id);
         unsuspect(id);
@@ -385,7 +385,7 @@ final class Membership {
         if (dead(id) || suspected.get(id) || vouched.get(id)) {
             return;
         }
-        environment.irregular(id);
+        environment.pings().irregular(id);
         suspected.set(id);
         askNeighbours(id);
         news.suspected(id);
@@ -508,7 +508,7 @@ final class Membership {
         }
         nextForgetMicros = environment.nowMicros() + FORGET_MICROS;
         for (int id = deadLongAgo.nextSetBit(0); id >= 0; id = deadLongAgo.nextSetBit(id + 1)) {
-            environment.irregular(id);
+            environment.pings().irregular(id);
             known.clear(id);
             unproven.clear(id);
             dead.clear(id);
@@ -526,7 +526,7 @@ final class Membership {
         }
         long now = environment.nowMicros();
         requests.add(target, from, now + config.timeoutMicros());
-        environment.irregular(target);
+        environment.pings().irregular(target);
         askedAbout.set(target);
         environment.send(target, new Ping(now));
     }

@@ -141,7 +141,7 @@ final class OwnFacts {
      */
     WiringProblem withDeliveries(WiringProblem problem) {
         boolean lasting = gap.isLasting() && problem.current().size() < problem.degree();
-        WiringProblem timed = environment
+        WiringProblem timed = environment.facts()
                 .withDeliveryCosts(
                         lasting ? problem.withDegree(problem.current().size()) : problem)
                 .withDegree(problem.degree());

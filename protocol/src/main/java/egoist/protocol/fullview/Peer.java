@@ -192,7 +192,7 @@ public final class Peer extends PeerNews implements NodePeer {
      * <p>The driver may do this only if the peer would not react: neither the announcement nor the one it replaces may
      * involve a departure, a restart or a link to this peer, and it must not orphan a peer for which this one is responsible. The
      * call may come at any time before the peer's next input, and may be omitted if the origin is
-     * {@link Environment#regular}.
+     * {@link egoist.protocol.PingShortcuts#regular}.
      *
      * @param first whether the store had no announcement from this origin; the call is then mandatory
      */

@@ -47,13 +47,13 @@ final class PlainCalls implements PolicyCalls {
 
     @Override
     public void arrived(Envelope envelope) {
-        environment.letterDropped();
+        environment.listener().letterDropped();
     }
 
     @Override
     public Wiring finish(WiringProblem problem, Decision answer, Wiring chosen) {
         memory = answer.nextMemory(context.policy(), problem);
-        answer.records().forEach(each -> environment.recorded(each.name(), each.value()));
+        answer.records().forEach(each -> environment.listener().recorded(each.name(), each.value()));
         Wiring next = connecting.withRing(problem, chosen, membership.withoutTheDead(answer.links()));
         if (Replacement.isDue(chosen, database)) {
             return Replacement.of(problem, chosen, next, database);

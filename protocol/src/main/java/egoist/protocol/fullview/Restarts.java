@@ -34,7 +34,7 @@ final class Restarts {
         if (announcement.leaving() != Leaving.RESTARTS) {
             forget(id);
         } else if (restarts.size() < MAX_ENTRIES && !noted(id)) {
-            environment.irregular(id);
+            environment.pings().irregular(id);
             restarts.add(new Restart(id, environment.nowMicros() + WAIT_MICROS));
         }
     }

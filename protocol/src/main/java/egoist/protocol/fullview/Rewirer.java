@@ -69,7 +69,7 @@ final class Rewirer {
     /** Whether the policy has changed, and the first links of the new one are not open yet. */
     private boolean switching;
 
-    /** Whether this peer started with {@link Environment#firstLinks}, which may be more than it may open. */
+    /** Whether this peer started with {@link egoist.protocol.DriverFacts#firstLinks}, which may be more than it may open. */
     private boolean given;
 
     /** The time before which such a peer does not choose, unless its first epoch begins or it must repair a link. */
@@ -105,7 +105,7 @@ final class Rewirer {
     }
 
     void start() {
-        Wiring first = environment.firstLinks();
+        Wiring first = environment.facts().firstLinks();
         // Before the boot delay has passed, the policy would drop the links that have not been measured yet.
         long delay = first == null ? 0 : context.config().joining().bootDelayMicros();
         if (first != null) {
@@ -287,7 +287,7 @@ final class Rewirer {
     /** Passes a letter to the policy, after any earlier calls. A policy that does not talk drops it. */
     void onLetter(Envelope envelope) {
         if (own.draining()) {
-            environment.letterDropped();
+            environment.listener().letterDropped();
         } else {
             if (context.talks()) {
                 dropSurplus();

@@ -131,7 +131,7 @@ final class TalkingCalls implements PolicyCalls {
     @Override
     public void arrived(Envelope envelope) {
         if (!mailbox.offer(envelope)) {
-            environment.letterDropped();
+            environment.listener().letterDropped();
         }
     }
 
@@ -164,7 +164,7 @@ final class TalkingCalls implements PolicyCalls {
         Decision decision = answer.memory() == null ? Decision.of(context.policy(), problem) : answer;
         memory = decision.nextMemory(context.policy(), problem);
         mailbox.send(decision, environment.nowMicros(), (letter, to) -> environment.send(to, letter));
-        decision.records().forEach(each -> environment.recorded(each.name(), each.value()));
+        decision.records().forEach(each -> environment.listener().recorded(each.name(), each.value()));
         int[] links =
                 Arrays.stream(answer.links().toArray()).filter(this::mayLinkTo).toArray();
         for (int peer : links) {
@@ -195,7 +195,7 @@ final class TalkingCalls implements PolicyCalls {
 
     private void dropped(int letters) {
         for (int i = 0; i < letters; i++) {
-            environment.letterDropped();
+            environment.listener().letterDropped();
         }
     }
 

@@ -1,5 +1,8 @@
 package egoist.protocol.members;
 
+import egoist.protocol.PeerListener;
+import egoist.protocol.DriverFacts;
+import egoist.protocol.ForwardingEnvironment;
 import egoist.protocol.Bootstrap;
 import egoist.protocol.Environment;
 import egoist.protocol.PeerConfig;
@@ -265,7 +268,7 @@ final class HostedPartialPeer {
     private void closeOldLinks() {
         for (int member : oldLinks.keySet()) {
             if (!peer.chosen().contains(member)) {
-                self.driver.linkChanged(OverlayEvent.Kind.CLOSE, member, OverlayEvent.Cause.CHOICE);
+                self.driver.listener().linkChanged(OverlayEvent.Kind.CLOSE, member, OverlayEvent.Cause.CHOICE);
                 self.send(member, new LinkClose(true));
             }
         }
@@ -319,10 +322,24 @@ final class HostedPartialPeer {
     }
 
     /** Receives the peer's outputs. */
-    private class Outputs implements Environment {
+    private class Outputs extends ForwardingEnvironment implements PeerListener, DriverFacts {
+        Outputs() {
+            super(self.driver);
+        }
+
+        @Override
+        public PeerListener listener() {
+            return this;
+        }
+
+        @Override
+        public DriverFacts facts() {
+            return this;
+        }
+
         @Override
         public long uptimeMicros(int member) {
-            return member == self.id ? self.now() - startMicros : Environment.super.uptimeMicros(member);
+            return member == self.id ? self.now() - startMicros : DriverFacts.super.uptimeMicros(member);
         }
 
         @Override
@@ -369,23 +386,8 @@ final class HostedPartialPeer {
             boolean wasOpen = kind == OverlayEvent.Kind.OPEN && oldLinks.remove(other) != null;
             if (!wasOpen) {
                 newLinks += kind == OverlayEvent.Kind.OPEN ? 1 : 0;
-                self.driver.linkChanged(kind, other, cause);
+                self.driver.listener().linkChanged(kind, other, cause);
             }
-        }
-
-        @Override
-        public long nowMicros() {
-            return self.now();
-        }
-
-        @Override
-        public void solve(WiringProblem problem) {
-            self.driver.solve(problem);
-        }
-
-        @Override
-        public boolean screen(WiringProblem problem, int requester) {
-            return self.driver.screen(problem, requester);
         }
 
         @Override
@@ -404,24 +406,31 @@ final class HostedPartialPeer {
             return takingOver;
         }
 
+
+    @Override
+    public void inLinkJudged(int opener, boolean rejected) {
+        self.driver.listener().inLinkJudged(opener, rejected);
+    }
+
+    @Override
+    public void floodTargetsChanged() {
+        self.driver.listener().floodTargetsChanged();
+    }
+
         @Override
         public void letterDropped() {
-            self.driver.letterDropped();
+            self.driver.listener().letterDropped();
         }
 
         @Override
         public void recorded(String name, double value) {
-            self.driver.recorded(name, value);
+            self.driver.listener().recorded(name, value);
         }
 
         @Override
         public void carryingChanged() {
-            self.driver.carryingChanged();
+            self.driver.listener().carryingChanged();
         }
 
-        @Override
-        public double localLoad() {
-            return self.driver.localLoad();
-        }
     }
 }

@@ -75,7 +75,7 @@ public final class BarePeer implements OverlayPeer {
     public void start() {
         contacts.start();
         Wiring fixed = FixedLinks.of(config.policy(), id);
-        Wiring first = fixed != null ? fixed : environment.firstLinks();
+        Wiring first = fixed != null ? fixed : environment.facts().firstLinks();
         if (first != null) {
             waiting = true;
             adopt(first);
@@ -135,7 +135,7 @@ public final class BarePeer implements OverlayPeer {
 
     private void onLetter(Envelope envelope) {
         if (FixedLinks.of(config.policy(), id) != null) {
-            environment.letterDropped();
+            environment.listener().letterDropped();
             return;
         }
         dropSurplus();
@@ -161,7 +161,7 @@ public final class BarePeer implements OverlayPeer {
         Decision decision = Decision.of(policy, problem);
         memory = decision.nextMemory(policy, problem);
         mailbox.send(decision, now, (letter, to) -> environment.send(to, letter));
-        decision.records().forEach(each -> environment.recorded(each.name(), each.value()));
+        decision.records().forEach(each -> environment.listener().recorded(each.name(), each.value()));
         sleep();
         adopt(decision.links());
     }
@@ -188,13 +188,13 @@ public final class BarePeer implements OverlayPeer {
         Wiring before = links;
         links = next;
         for (int opened : next.neighboursNotIn(before)) {
-            environment.linkChanged(Kind.OPEN, opened, Cause.CHOICE);
+            environment.listener().linkChanged(Kind.OPEN, opened, Cause.CHOICE);
             if (linkedSince != null) {
                 linkedSince.put(opened, environment.nowMicros());
             }
         }
         for (int closed : before.neighboursNotIn(next)) {
-            environment.linkChanged(Kind.CLOSE, closed, Cause.CHOICE);
+            environment.listener().linkChanged(Kind.CLOSE, closed, Cause.CHOICE);
             if (linkedSince != null) {
                 linkedSince.remove(closed);
             }

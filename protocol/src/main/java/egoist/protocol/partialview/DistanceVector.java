@@ -91,7 +91,7 @@ final class DistanceVector {
                 MIN_KEEP_ALIVES * self.config.partnership().keepAliveMicros());
         this.periodMicros = Math.max(self.config.rewiring().epochMicros(), least);
         this.buildMicros = Math.min(periodMicros / 2, MAX_BUILD_MICROS);
-        if (!self.environment.countsFromStart()) {
+        if (!self.environment.facts().countsFromStart()) {
             this.offsetMicros = -self.now();
             // The first generation would be empty, and would displace the vector that a newcomer has derived.
             this.nextMicros = periodMicros;
@@ -287,7 +287,7 @@ final class DistanceVector {
     /** Sends a new neighbour what has been built so far. */
     void greet(int peer) {
         advance();
-        if (size > 0 || !self.environment.countsFromStart()) {
+        if (size > 0 || !self.environment.facts().countsFromStart()) {
             long[] entries = new long[size];
             Arrays.setAll(entries, i -> building[i] >>> 1);
             self.send(peer, new Distances(clock(), entries));

@@ -66,7 +66,7 @@ final class Linker {
     /** Closes a peer's in-link, or refuses its request if it has none. */
     void evict(int peer) {
         boolean open = table.has(table.find(peer), INCOMING);
-        self.environment.inLinkJudged(peer, true);
+        self.environment.listener().inLinkJudged(peer, true);
         self.send(peer, open ? new LinkClose(false) : new Nack(Nack.Reason.FULL, ""));
         onLinkClose(peer, new LinkClose(true));
     }
@@ -188,13 +188,13 @@ final class Linker {
     }
 
     private void report(OverlayEvent.Kind kind, int row, Cause cause) {
-        self.environment.linkChanged(kind, table.peer(row), cause);
+        self.environment.listener().linkChanged(kind, table.peer(row), cause);
     }
 
     private void refresh() {
         if (table.refresh()) {
-            self.environment.floodTargetsChanged();
-            self.environment.carryingChanged();
+            self.environment.listener().floodTargetsChanged();
+            self.environment.listener().carryingChanged();
         }
     }
 
@@ -221,14 +221,14 @@ final class Linker {
 
     /** Returns whether the link is new. */
     boolean onLinkOpen(int from, LinkOpen request, long height) {
-        self.environment.inLinkJudged(from, false);
+        self.environment.listener().inLinkJudged(from, false);
         boolean known = table.has(table.find(from), INCOMING);
-        if (!known && !hasRoom(request.donated()) && !self.environment.isFirstLink(from)) {
+        if (!known && !hasRoom(request.donated()) && !self.environment.facts().isFirstLink(from)) {
             self.send(from, new Nack(Nack.Reason.FULL, ""));
             return false;
         }
         int row = table.findOrAdd(from);
-        table.set(row, self.environment.carriesBack(from, self.bothWays) ? INCOMING | BACK : INCOMING);
+        table.set(row, self.environment.facts().carriesBack(from, self.bothWays) ? INCOMING | BACK : INCOMING);
         table.heard(row);
         table.setHeight(row, request.digest());
         // The ping goes first, so that the cost is known when the neighbour's first distances arrive.

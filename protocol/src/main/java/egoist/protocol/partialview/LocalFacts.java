@@ -67,7 +67,8 @@ final class LocalFacts {
         for (int id = 0; id < peers.length; id++) {
             int row = table.find(peers[id]);
             long linked = table.has(row, LINKED) ? linkedSince.getOrDefault(peers[id], self.now()) : self.now();
-            long started = peers[id] < 0 ? 0 : self.now() - self.environment.uptimeMicros(peers[id]);
+            long started =
+                    peers[id] < 0 ? 0 : self.now() - self.environment.facts().uptimeMicros(peers[id]);
             long key = peers[id] < 0 ? peers[id] : self.config.ring().place(peers[id]);
             members[id] = new LinkFacts.Member(
                     id, key, Math.max(started, knownSince.getOrDefault(peers[id], linked)), uptimeMicros(peers[id]));

@@ -80,7 +80,7 @@ final class LocalProblems {
             Workspace workspace) {
         this.vectors = vectors;
         this.facts = facts;
-        this.screens = self.environment.runsEveryPolicy() ? new PendingScreens(self) : null;
+        this.screens = self.environment.facts().runsEveryPolicy() ? new PendingScreens(self) : null;
         this.talker = self.talks ? new Talker(self, table, facts, workspace.globalIds, screens) : null;
         this.self = self;
         this.table = table;
@@ -140,7 +140,7 @@ final class LocalProblems {
         if (talker != null) {
             return talker.round(problem, ids.peersWith(), needs);
         }
-        if (self.environment.runsEveryPolicy() && policy.equals(self.policy())) {
+        if (self.environment.facts().runsEveryPolicy() && policy.equals(self.policy())) {
             posed = problem;
             self.environment.solve(problem);
             return Wiring.EMPTY;

@@ -67,7 +67,7 @@ final class PartialPeerContext {
 
     /** Passes the records of a call to the driver. */
     void report(Decision decision) {
-        decision.records().forEach(each -> environment.recorded(each.name(), each.value()));
+        decision.records().forEach(each -> environment.listener().recorded(each.name(), each.value()));
     }
 
     /** Returns whether this peer is in debt, and sees others leave so soon that it cannot expect to repay more. */
@@ -91,7 +91,8 @@ final class PartialPeerContext {
 
     /** Returns the time since this peer's process started. A real node keeps it when a new policy needs a new peer. */
     long uptimeMicros() {
-        return Math.min(1_000 * SurveyReply.MAX_UPTIME_MILLIS, environment.uptimeMicros(id));
+        return Math.min(
+                1_000 * SurveyReply.MAX_UPTIME_MILLIS, environment.facts().uptimeMicros(id));
     }
 
     /** Returns the link cost that the reply to a request measures. */

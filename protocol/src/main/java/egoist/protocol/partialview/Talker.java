@@ -111,11 +111,11 @@ final class Talker {
 
     /** Handles a letter, and returns the links that the peer is to have. */
     Wiring receive(Envelope envelope) {
-        if (!self.environment.runsEveryPolicy()) {
+        if (!self.environment.facts().runsEveryPolicy()) {
             return open(envelope);
         }
         if (!mailbox.offer(envelope)) {
-            self.environment.letterDropped();
+            self.environment.listener().letterDropped();
         }
         poseNext();
         return table.wanted();
@@ -140,7 +140,7 @@ final class Talker {
 
     /** Passes the due timers to a receiver. */
     void wake(Consumer<Envelope> receiver) {
-        if (self.environment.runsEveryPolicy()) {
+        if (self.environment.facts().runsEveryPolicy()) {
             mailbox.woke();
             poseNext();
         } else {
@@ -193,7 +193,7 @@ final class Talker {
 
     private Wiring call(WiringProblem posed, @Nullable Envelope envelope) {
         WiringProblem problem = mailbox.pose(posed, envelope, self.now());
-        if (self.environment.runsEveryPolicy()) {
+        if (self.environment.facts().runsEveryPolicy()) {
             solving = problem;
             self.environment.solve(problem);
             return problem.current();
@@ -209,7 +209,7 @@ final class Talker {
     }
 
     private void dropped(int letters) {
-        IntStream.range(0, letters).forEach(letter -> self.environment.letterDropped());
+        IntStream.range(0, letters).forEach(letter -> self.environment.listener().letterDropped());
     }
 
     boolean isSolving() {

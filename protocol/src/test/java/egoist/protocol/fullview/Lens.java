@@ -1,6 +1,9 @@
 package egoist.protocol.fullview;
 
+import egoist.protocol.DriverFacts;
 import egoist.protocol.Environment;
+import egoist.protocol.PeerListener;
+import egoist.protocol.PingShortcuts;
 import egoist.protocol.Timer;
 import egoist.protocol.policy.WiringProblem;
 
@@ -27,5 +30,25 @@ interface Lens extends Environment {
     @Override
     default double localLoad() {
         return world().localLoad();
+    }
+
+    @Override
+    default boolean screen(WiringProblem problem, int requester) {
+        return world().screen(problem, requester);
+    }
+
+    @Override
+    default PeerListener listener() {
+        return world().listener();
+    }
+
+    @Override
+    default DriverFacts facts() {
+        return world().facts();
+    }
+
+    @Override
+    default PingShortcuts pings() {
+        return world().pings();
     }
 }

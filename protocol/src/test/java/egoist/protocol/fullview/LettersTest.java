@@ -3,7 +3,7 @@ package egoist.protocol.fullview;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import egoist.protocol.Environment;
+import egoist.protocol.BasicEnvironment;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.Timer;
 import egoist.protocol.message.Letter;
@@ -62,7 +62,7 @@ class LettersTest {
         }
     }
 
-    private final class Driver implements Environment {
+    private final class Driver extends BasicEnvironment {
         @Override
         public long nowMicros() {
             return nowMicros;

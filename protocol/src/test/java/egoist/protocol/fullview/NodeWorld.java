@@ -2,10 +2,12 @@ package egoist.protocol.fullview;
 
 import static egoist.protocol.fullview.TinyWorld.SECOND;
 
+import egoist.protocol.BasicEnvironment;
 import egoist.protocol.Bootstrap;
 import egoist.protocol.Environment;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
+import egoist.protocol.Timer;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.forwarding.Topology;
@@ -20,6 +22,7 @@ import egoist.protocol.message.Message;
 import egoist.protocol.message.PathEcho;
 import egoist.protocol.message.Ping;
 import egoist.protocol.message.Pong;
+import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -162,7 +165,7 @@ public final class NodeWorld {
     }
 
     /** One run of a member. */
-    private final class Node implements Lens, DisseminationEnvironment {
+    private final class Node extends BasicEnvironment implements DisseminationEnvironment {
         private final int id;
         private final Environment world;
         private final Disseminator disseminator;
@@ -246,8 +249,18 @@ public final class NodeWorld {
         }
 
         @Override
-        public Environment world() {
-            return world;
+        public void wake(Timer timer, long delayMicros) {
+            world.wake(timer, delayMicros);
+        }
+
+        @Override
+        public void solve(WiringProblem problem) {
+            world.solve(problem);
+        }
+
+        @Override
+        public double localLoad() {
+            return world.localLoad();
         }
 
         @Override

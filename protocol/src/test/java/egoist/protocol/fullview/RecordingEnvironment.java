@@ -1,7 +1,7 @@
 package egoist.protocol.fullview;
 
+import egoist.protocol.BasicEnvironment;
 import egoist.protocol.Bootstrap;
-import egoist.protocol.Environment;
 import egoist.protocol.MessageText;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.Timer;
@@ -26,7 +26,7 @@ import java.util.function.IntToLongFunction;
  * An environment that records the calls of one peer, and checks that each timer and the wiring request are pending at
  * most once.
  */
-public final class RecordingEnvironment implements Environment {
+public final class RecordingEnvironment extends BasicEnvironment {
     public record Sent(int to, Message message) {}
 
     private final Map<Timer, Long> wakes = new EnumMap<>(Timer.class);

@@ -1,5 +1,6 @@
 package egoist.protocol.fullview;
 
+import egoist.protocol.BasicEnvironment;
 import egoist.protocol.Bootstrap;
 import egoist.protocol.Environment;
 import egoist.protocol.MessageText;
@@ -76,7 +77,7 @@ public final class TinyWorld {
     }
 
     /** The environment of one run of a peer, from start to stop, or of the bootstrap server. */
-    private final class World implements Environment {
+    private final class World extends BasicEnvironment {
         private final int id;
         private final int incarnation;
 

@@ -1,5 +1,6 @@
 package egoist.protocol.members;
 
+import egoist.protocol.BasicEnvironment;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.Bootstrap;
@@ -293,7 +294,7 @@ final class MemberWorld {
                 / 1_000;
     }
 
-    private final class Host implements Environment {
+    private final class Host extends BasicEnvironment {
         private final int id;
         private final PartialNodePeer peer;
         private final Set<Timer> pending = EnumSet.noneOf(Timer.class);

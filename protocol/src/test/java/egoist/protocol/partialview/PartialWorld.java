@@ -1,5 +1,6 @@
 package egoist.protocol.partialview;
 
+import egoist.protocol.BasicEnvironment;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.Bootstrap;
@@ -216,7 +217,7 @@ final class PartialWorld {
                 / 1_000;
     }
 
-    private final class Host implements Environment {
+    private final class Host extends BasicEnvironment {
         private final int id;
         private final double rate;
         private final Set<Timer> pending = EnumSet.noneOf(Timer.class);

@@ -9,6 +9,7 @@ import egoist.config.Source;
 import egoist.journal.JournaledPeer;
 import egoist.program.CheckedPolicy;
 import egoist.program.JavaProgram;
+import egoist.protocol.BasicEnvironment;
 import egoist.protocol.Environment;
 import egoist.protocol.LinkBias;
 import egoist.protocol.PeerRecipe;
@@ -57,7 +58,7 @@ class ReplayCommandTest {
         ArrayDeque<Runnable> next = new ArrayDeque<>();
         JournaledPeer[] peer = new JournaledPeer[1];
         PeerRecipe recipe = new PeerRecipe(2, policy, Map.of(), "delay", Map.of("epoch", "5s"), ownPolicy(policy));
-        Environment network = new Environment() {
+        Environment network = new BasicEnvironment() {
             private long now = 1_000_000;
 
             @Override

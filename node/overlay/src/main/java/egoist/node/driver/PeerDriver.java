@@ -5,6 +5,7 @@ import egoist.node.runtime.NodeCounters;
 import egoist.node.runtime.NodeThreads;
 import egoist.node.runtime.PeerInput;
 import egoist.node.runtime.WallClock;
+import egoist.protocol.BasicEnvironment;
 import egoist.protocol.Environment;
 import egoist.protocol.StateMachine;
 import egoist.protocol.Timer;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * suspended machine. Otherwise the peer would mistake its own pause for silence of the other nodes, and declare them
  * failed.
  */
-public final class PeerDriver implements Environment, PeerInput, AutoCloseable {
+public final class PeerDriver extends BasicEnvironment implements PeerInput, AutoCloseable {
     private static final int MAX_MESSAGES = 16_384;
     private static final long MAX_WAIT_MICROS = 250_000;
     private static final long LOAD_MICROS = 1_000_000;

@@ -1,9 +1,11 @@
 package egoist.sim.engine;
 
+import egoist.protocol.BasicEnvironment;
 import egoist.protocol.Environment;
 import egoist.protocol.ForeseenPings;
 import egoist.protocol.OverlayPeer;
 import egoist.protocol.PeerConfig;
+import egoist.protocol.PingShortcuts;
 import egoist.protocol.Timer;
 import egoist.protocol.message.Message;
 import egoist.protocol.overlay.OverlayEvent;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>There is one instance for each peer id. The instance is kept when the peer leaves and joins again.
  */
-final class SimEnvironment implements Environment {
+final class SimEnvironment extends BasicEnvironment implements PingShortcuts {
     private static final int MILLION = 1_000_000;
 
     /** By this time, the requests for the links of a start have arrived, also those that had to be repeated. */
@@ -122,6 +124,11 @@ final class SimEnvironment implements Environment {
     @Override
     public void solve(WiringProblem problem) {
         simulator.solve(id, incarnations, problem);
+    }
+
+    @Override
+    public PingShortcuts pings() {
+        return this;
     }
 
     /**

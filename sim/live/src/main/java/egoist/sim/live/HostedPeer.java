@@ -6,8 +6,11 @@ import egoist.node.Node;
 import egoist.node.driver.Harness;
 import egoist.node.driver.PacketObserver;
 import egoist.node.identity.GlobalId;
+import egoist.protocol.DriverFacts;
 import egoist.protocol.Environment;
+import egoist.protocol.ForwardingEnvironment;
 import egoist.protocol.PeerConfig;
+import egoist.protocol.PeerListener;
 import egoist.protocol.StateMachine;
 import egoist.protocol.Timer;
 import egoist.protocol.fullview.Peer;
@@ -310,17 +313,23 @@ final class HostedPeer implements Harness, StateMachine {
     }
 
     /** Passes the peer's outputs to the node, and adds what the scenario knows about the peer. */
-    private final class Outputs implements Environment {
+    private final class Outputs extends ForwardingEnvironment implements PeerListener, DriverFacts {
         private final Environment driver;
         private final RunConditions.Filter filter = context.conditions().filter(id);
 
         Outputs(Environment driver) {
+            super(driver);
             this.driver = driver;
         }
 
         @Override
-        public long nowMicros() {
-            return driver.nowMicros();
+        public PeerListener listener() {
+            return this;
+        }
+
+        @Override
+        public DriverFacts facts() {
+            return this;
         }
 
         @Override
@@ -352,13 +361,8 @@ final class HostedPeer implements Harness, StateMachine {
         }
 
         @Override
-        public boolean screen(WiringProblem problem, int requester) {
-            return driver.screen(problem, requester);
-        }
-
-        @Override
         public WiringProblem withDeliveryCosts(WiringProblem problem) {
-            return driver.withDeliveryCosts(problem);
+            return driver.facts().withDeliveryCosts(problem);
         }
 
         @Override
@@ -385,6 +389,16 @@ final class HostedPeer implements Harness, StateMachine {
         @Override
         public void recorded(String name, double value) {
             context.history().recorded(id, name, value);
+        }
+
+        @Override
+        public void carryingChanged() {
+            driver.listener().carryingChanged();
+        }
+
+        @Override
+        public void floodTargetsChanged() {
+            driver.listener().floodTargetsChanged();
         }
 
         @Override

@@ -5,9 +5,8 @@ import egoist.node.driver.Harness;
 import egoist.node.identity.GlobalId;
 import egoist.protocol.Bootstrap;
 import egoist.protocol.Environment;
-import egoist.protocol.Timer;
+import egoist.protocol.ForwardingEnvironment;
 import egoist.protocol.message.Message;
-import egoist.protocol.policy.WiringProblem;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -32,26 +31,12 @@ record HostedRoster(SimulationContext context, NodeUnderlay underlay, List<Globa
 
     @Override
     public Environment wrap(Environment driver) {
-        return new Environment() {
-            @Override
-            public long nowMicros() {
-                return driver.nowMicros();
-            }
+        return new ForwardingEnvironment(driver) {
 
             @Override
             public void send(int to, Message message) {
                 context.sent(Bootstrap.ID, to - 1, message, false);
                 driver.send(to, message);
-            }
-
-            @Override
-            public void wake(Timer timer, long delayMicros) {
-                driver.wake(timer, delayMicros);
-            }
-
-            @Override
-            public void solve(WiringProblem problem) {
-                driver.solve(problem);
             }
 
             @Override

@@ -1,7 +1,7 @@
 package egoist.sim.live.socket;
 
+import egoist.protocol.BasicEnvironment;
 import egoist.protocol.Bootstrap;
-import egoist.protocol.Environment;
 import egoist.protocol.OverlayPeer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.StateMachine;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * peer's changes of links. The peer knows only the experiment's settings and the datagrams that it has received. The
  * bootstrap node, which gives joining peers a list of members, also runs in an instance of this class.
  */
-final class SocketPeer implements Environment {
+final class SocketPeer extends BasicEnvironment {
     /** The number of senders whose starts a peer remembers, which is more than it deals with in a decision. */
     private static final int MAX_STARTS = 512;
 
