@@ -83,7 +83,7 @@ record NodeSnapshot(
             IntPredicate excluded,
             Readiness readiness,
             long nowMicros) {
-        PeerStatus status = peer.statusWithDisputed();
+        PeerStatus status = peer.fullView().map(NodePeer.FullView::statusWithDisputed).orElseGet(peer::status);
         return new NodeSnapshot(
                 status,
                 members(peer, status, transport, settings),
@@ -106,7 +106,8 @@ record NodeSnapshot(
         int linkable = 0;
         // peer.status() omits members that are announced but answer no ping. They are no candidates for links.
         for (int id : peer.status().members()) {
-            if (id != status.id() && !transport.denies(id) && !peer.distant(id)) {
+            boolean distant = peer.fullView().filter(full -> full.distant(id)).isPresent();
+            if (id != status.id() && !transport.denies(id) && !distant) {
                 others++;
                 linkable += excluded.test(id) ? 0 : 1;
             }

@@ -6,6 +6,7 @@ import egoist.protocol.message.Announcement;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -15,18 +16,27 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain #watchLinks watches} them.
  */
 public interface NodePeer extends OverlayPeer {
+    /** What only a peer with a full view knows, because it pings all members and receives all their links. */
+    interface FullView {
+        /** Returns a status whose members include those whose failure is not certain yet. */
+        PeerStatus statusWithDisputed();
+
+        /** Returns whether a member is alive, but answers no ping of this peer. */
+        boolean distant(int member);
+
+        /** Returns the links from which all peers compute the same trees. */
+        Topology topology(int ids, IntPredicate forwards);
+    }
+
+    /** Returns nothing if the view is partial. */
+    Optional<FullView> fullView();
+
     int id();
 
     /** Returns one more than the greatest id that may be in use. */
     int ids();
 
     PeerStatus status();
-
-    /** Returns a status whose members include those whose failure is not certain yet. */
-    PeerStatus statusWithDisputed();
-
-    /** Returns whether a member is alive, but answers no ping of this peer. */
-    boolean distant(int member);
 
     /** Returns the cost of a direct link to a member, or -1 if it is unknown. */
     int linkCost(int to);
@@ -44,11 +54,8 @@ public interface NodePeer extends OverlayPeer {
     /** Returns the known links between the given members. */
     Overlay countedLinks(int[] members);
 
-    /** Returns a digest that changes whenever the {@link #topology} does. */
+    /** Returns a digest that changes whenever the {@link FullView#topology} or the list of members does. */
     long linkStateDigest();
-
-    /** Returns the links from which all peers compute the same trees. With a partial view, there are none. */
-    Topology topology(int ids, IntPredicate forwards);
 
     /** Returns a first problem for another policy, to test that it runs, or null if there is none. */
     @Nullable

@@ -22,5 +22,7 @@ public enum Timer {
     /** Forget peers that stopped announcing their links. */
     EXPIRE,
     /** Deliver the timers that the neighbour selection policy has set. */
-    POLICY
+    POLICY,
+    /** Maintain the list of members that a real node keeps beside a partial view. */
+    MEMBER_LIST
 }

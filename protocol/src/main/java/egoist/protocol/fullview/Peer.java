@@ -22,6 +22,7 @@ import egoist.protocol.parameter.RefusalException;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.Decision;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * only lower layers, and reports events to this class through {@link PeerNews}. The event handlers in this class define
  * how the protocol reacts.
  */
-public final class Peer extends PeerNews implements NodePeer {
+public final class Peer extends PeerNews implements NodePeer, NodePeer.FullView {
     private static final int INITIAL_IDS = 64;
     private static final int[] NO_PEERS = {};
 
@@ -241,6 +242,7 @@ public final class Peer extends PeerNews implements NodePeer {
                 prober.expire();
                 handshakes.audit();
             }
+            case MEMBER_LIST -> {}
         }
     }
 
@@ -572,6 +574,11 @@ public final class Peer extends PeerNews implements NodePeer {
     @Override
     public Topology topology(int ids, IntPredicate forwards) {
         return view.topology(ids, forwards);
+    }
+
+    @Override
+    public Optional<FullView> fullView() {
+        return Optional.of(this);
     }
 
     /** Returns a digest of the link-state database, which changes with every announcement that the peer accepts. */

@@ -1,11 +1,11 @@
 package egoist.protocol.members;
 
-import egoist.protocol.PeerListener;
-import egoist.protocol.DriverFacts;
-import egoist.protocol.ForwardingEnvironment;
 import egoist.protocol.Bootstrap;
+import egoist.protocol.DriverFacts;
 import egoist.protocol.Environment;
+import egoist.protocol.ForwardingEnvironment;
 import egoist.protocol.PeerConfig;
+import egoist.protocol.PeerListener;
 import egoist.protocol.Timer;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.KeepAlive;
@@ -52,9 +52,6 @@ final class HostedPartialPeer {
     /** A new link is pinged so often, and gets the least result as its cost. Its ends are still busy with handshakes. */
     private static final int FIRST_PINGS = 4;
 
-    /** The height that a peer without distances states in its request for a link. */
-    private static final long NO_HEIGHT = 1L << 62;
-
     /** A peer without any link looks for a member with room for this long, before it insists on one without. */
     private static final int TICKS_SHUT_OUT = 2;
 
@@ -77,7 +74,6 @@ final class HostedPartialPeer {
     private final SortedMap<Integer, Integer> oldLinks = new TreeMap<>();
 
     private long oldLinksUntilMicros;
-    private boolean takingOver;
 
     private final long startMicros;
     private PeerConfig config;
@@ -158,14 +154,13 @@ final class HostedPartialPeer {
 
     /** Enters members into the peer's view. */
     void introduce(int... members) {
-        long[] entries = Arrays.stream(members)
+        int[] usable = Arrays.stream(members)
                 .filter(member -> member >= 0 && member != self.id && self.dialable.test(member))
                 .limit(config.viewing().size())
-                .mapToLong(Shuffle::entry)
                 .toArray();
-        if (entries.length > 0) {
+        if (usable.length > 0) {
             owed = 0;
-            peer.receive(Bootstrap.ID, new Shuffle(0, false, entries, 0));
+            peer.introduce(usable);
         }
     }
 
@@ -244,7 +239,7 @@ final class HostedPartialPeer {
     }
 
     void tick() {
-        dialler.tick().forEach(member -> peer.receive(member, new LinkClose(false)));
+        dialler.tick().forEach(peer::requestFailed);
         if (expiryDue && dialler.isIdle()) {
             expiryDue = false;
             peer.expire(Timer.EXPIRE);
@@ -279,7 +274,6 @@ final class HostedPartialPeer {
     void restart(PeerConfig next) {
         LinkDialler nextDialler = new LinkDialler(self, next.degree());
         PartialPeer successor = newPeer(next, new Outputs());
-        int[] inLinks = peer.inLinks();
         PartialPeer earlier = peer;
         IntStream.of(earlier.wiring().toArray()).forEach(member -> oldLinks.put(member, earlier.linkCost(member)));
         oldLinksUntilMicros =
@@ -289,12 +283,7 @@ final class HostedPartialPeer {
         peer = successor;
         peer.start();
         answerAsRoster();
-        takingOver = true;
-        for (int member : inLinks) {
-            peer.receive(member, new LinkOpen(false, NO_HEIGHT));
-            peer.correctLinkCost(member, earlier.linkCost(member));
-        }
-        takingOver = false;
+        peer.takeOverInLinks(earlier);
     }
 
     /** Returns the problem of a newcomer with other settings that has found this peer's neighbours, or null. */
@@ -400,22 +389,15 @@ final class HostedPartialPeer {
             return false;
         }
 
-        /** The in-links from before a change of policy stay, whatever the new limits are, until their owners close them. */
         @Override
-        public boolean isFirstLink(int opener) {
-            return takingOver;
+        public void inLinkJudged(int opener, boolean rejected) {
+            self.driver.listener().inLinkJudged(opener, rejected);
         }
 
-
-    @Override
-    public void inLinkJudged(int opener, boolean rejected) {
-        self.driver.listener().inLinkJudged(opener, rejected);
-    }
-
-    @Override
-    public void floodTargetsChanged() {
-        self.driver.listener().floodTargetsChanged();
-    }
+        @Override
+        public void floodTargetsChanged() {
+            self.driver.listener().floodTargetsChanged();
+        }
 
         @Override
         public void letterDropped() {
@@ -431,6 +413,5 @@ final class HostedPartialPeer {
         public void carryingChanged() {
             self.driver.listener().carryingChanged();
         }
-
     }
 }

@@ -28,6 +28,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
@@ -45,9 +46,6 @@ import org.jspecify.annotations.Nullable;
  * a member's id to another once {@link #announcement} returns null for it.
  */
 public final class PartialNodePeer implements NodePeer {
-    /** The one timer that a {@code PartialPeer} leaves unused. */
-    private static final Timer TICK = Timer.ANNOUNCE;
-
     private static final int LOAD_UNIT = 1000;
 
     private final MemberContext self;
@@ -85,7 +83,7 @@ public final class PartialNodePeer implements NodePeer {
     @Override
     public void start() {
         exchange.announce(Leaving.NO);
-        self.driver.wake(TICK, self.tickMicros);
+        self.driver.wake(Timer.MEMBER_LIST, self.tickMicros);
         hosted.peer().start();
         introductions.tick();
     }
@@ -182,7 +180,7 @@ public final class PartialNodePeer implements NodePeer {
         if (gone()) {
             return;
         }
-        if (timer == TICK) {
+        if (timer == Timer.MEMBER_LIST) {
             tick();
         } else {
             hosted.expire(timer);
@@ -191,7 +189,7 @@ public final class PartialNodePeer implements NodePeer {
     }
 
     private void tick() {
-        self.driver.wake(TICK, self.tickMicros);
+        self.driver.wake(Timer.MEMBER_LIST, self.tickMicros);
         detector.noticePause();
         detector.tick();
         exchange.tick();
@@ -334,6 +332,11 @@ public final class PartialNodePeer implements NodePeer {
     }
 
     @Override
+    public Optional<FullView> fullView() {
+        return Optional.empty();
+    }
+
+    @Override
     public int id() {
         return self.id;
     }
@@ -341,12 +344,6 @@ public final class PartialNodePeer implements NodePeer {
     @Override
     public int ids() {
         return Math.max(self.id + 1, list.ids());
-    }
-
-    /** Returns false, because this peer pings too few members to know. */
-    @Override
-    public boolean distant(int member) {
-        return false;
     }
 
     @Override
@@ -358,12 +355,6 @@ public final class PartialNodePeer implements NodePeer {
     public int linkCost(int to) {
         int cost = hosted.linkCost(to);
         return cost >= 0 ? cost : costs.getOrDefault(to, -1);
-    }
-
-    /** Returns the {@link #status}, whose members include the suspected ones anyway. */
-    @Override
-    public PeerStatus statusWithDisputed() {
-        return status();
     }
 
     @Override
@@ -469,10 +460,5 @@ public final class PartialNodePeer implements NodePeer {
     @Override
     public long linkStateDigest() {
         return list.digest();
-    }
-
-    @Override
-    public Topology topology(int ids, IntPredicate forwards) {
-        return Topology.of(new Overlay(ids, 1), self.config.metric().algebra(), forwards, self.config.ring()::place);
     }
 }

@@ -119,7 +119,7 @@ public final class BarePeer implements OverlayPeer {
                 mailbox.deliverTimers(environment.nowMicros(), this::onLetter);
                 sleep();
             }
-            case PROBE, KEEP_ALIVE, ANNOUNCE, FLOOD, EXPIRE -> {}
+            case PROBE, KEEP_ALIVE, ANNOUNCE, FLOOD, EXPIRE, MEMBER_LIST -> {}
         }
     }
 

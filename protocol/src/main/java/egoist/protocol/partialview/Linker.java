@@ -227,17 +227,22 @@ final class Linker {
             self.send(from, new Nack(Nack.Reason.FULL, ""));
             return false;
         }
+        accept(from, request.digest(), height);
+        return !known;
+    }
+
+    /** Accepts a peer's link, whatever the limits. */
+    void accept(int from, long itsHeight, long height) {
         int row = table.findOrAdd(from);
         table.set(row, self.environment.facts().carriesBack(from, self.bothWays) ? INCOMING | BACK : INCOMING);
         table.heard(row);
-        table.setHeight(row, request.digest());
+        table.setHeight(row, itsHeight);
         // The ping goes first, so that the cost is known when the neighbour's first distances arrive.
         if (table.cost(row) < 0) {
             self.send(from, new Ping(self.now()));
         }
         self.send(from, new LinkAccept(height));
         refresh();
-        return !known;
     }
 
     /** Returns whether the link is new. */
@@ -273,7 +278,15 @@ final class Linker {
         if (close.sendersLink() && table.has(row, INCOMING)) {
             table.clear(row, INCOMING | BACK);
             refresh();
-        } else if (!close.sendersLink() && table.has(row, OWN)) {
+        } else if (!close.sendersLink()) {
+            loseLinkTo(from);
+        }
+    }
+
+    /** Gives up this peer's link to another, whether it is open or only requested. */
+    void loseLinkTo(int peer) {
+        int row = table.find(peer);
+        if (table.has(row, OWN)) {
             lose(row);
         }
     }

@@ -5,6 +5,7 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.Timer;
 import egoist.protocol.message.Leave;
 import egoist.protocol.message.ViewMessage.Shuffle;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -101,12 +102,25 @@ final class Shuffler {
         boolean enters = shuffle.listed() && (request || 2 * view.size() < view.capacity());
         view.merge(shuffle.entries(), enters ? from : -1);
         if (!request && from == asked) {
-            asked = self.id;
-            // These entries may be the only ones from beyond a partition, and would take minutes to become the oldest.
-            int first = shuffle.entries().length == 0 ? self.id : MemberSample.peer(shuffle.entries()[0]);
-            if (first != self.id) {
-                shuffleWith(first, roots);
-            }
+            onAnswer(shuffle.entries(), roots);
+        }
+    }
+
+    /** Takes members from a driver that stands in for the bootstrap server. */
+    void introduce(int[] members, long roots) {
+        long[] entries = Arrays.stream(members).mapToLong(Shuffle::entry).toArray();
+        view.merge(entries, -1);
+        if (asked == Bootstrap.ID) {
+            onAnswer(entries, roots);
+        }
+    }
+
+    private void onAnswer(long[] entries, long roots) {
+        asked = self.id;
+        // These entries may be the only ones from beyond a partition, and would take minutes to become the oldest.
+        int first = entries.length == 0 ? self.id : MemberSample.peer(entries[0]);
+        if (first != self.id) {
+            shuffleWith(first, roots);
         }
     }
 

@@ -26,7 +26,10 @@
  *   <li>{@code LocalProblems} and {@code PolicySearch} can run any policy, with the help of {@code LocalIds} and
  *       {@code GlobalIds}. {@code FrugalSearch}, {@code LinkPlan} and {@code BestOffers} run
  *       {@code bounded-best-response}.
- *   <li>{@code Decisions} determines when the peer starts to choose its links, and how long it waits for replies.
+ *   <li>{@code Decisions} determines when the peer chooses its links. {@code RoundTimer} limits how long it waits for
+ *       replies, and {@code GivenLinks} postpones the first choice.
+ *   <li>{@code SurveyAnswers} replies to the peers that consider this one, and {@code Donations} gives up a link to keep
+ *       the overlay connected.
  * </ol>
  *
  * <p>With the setting {@code upkeep: none}, a policy runs without this protocol underneath it. {@code BarePeer} and

@@ -56,7 +56,9 @@ final class LinkWatch {
             carriers = now;
             profiles = new Profiles(announced);
             digest = peer.linkStateDigest();
-            topology = needsTopology ? profiles.addTo(peer.topology(peer.ids(), now::get)) : null;
+            // A node with a partial view refuses the rules that need the topology.
+            topology =
+                    needsTopology ? profiles.addTo(peer.fullView().orElseThrow().topology(peer.ids(), now::get)) : null;
         }
         NeighbourSet neighbours = peer.neighbourSet(now::get);
         return new View(
