@@ -293,6 +293,11 @@
                 <excludes>
                   <exclude>@java.lang.Deprecated</exclude>
                   <exclude>@egoist.protocol.annotation.Internal</exclude>
+                  <!-- Removed since the release; protocol/docs/compatibility.md has the upgrade step. -->
+                  <exclude>egoist.protocol.policy.WiringProblem#WiringProblem(int,int,egoist.protocol.metric.PathAlgebra,egoist.protocol.overlay.Overlay,int[],int[],int[],int[],egoist.protocol.overlay.Wiring,long)</exclude>
+                  <exclude>egoist.protocol.policy.WiringProblem#WiringProblem(int,int,egoist.protocol.metric.PathAlgebra,egoist.protocol.overlay.Overlay,int[],int[],int[],int[],egoist.protocol.overlay.Wiring,long,egoist.protocol.policy.Memory)</exclude>
+                  <exclude>egoist.protocol.policy.WiringProblem#WiringProblem(int,int,egoist.protocol.metric.PathAlgebra,egoist.protocol.overlay.Overlay,int[],int[],int[],int[],int[],egoist.protocol.overlay.Wiring,long,egoist.protocol.policy.Memory)</exclude>
+                  <exclude>egoist.protocol.policy.WiringProblem#WiringProblem(int,int,egoist.protocol.metric.PathAlgebra,egoist.protocol.overlay.Overlay,int[],int[],int[],int[],int[],egoist.protocol.overlay.Wiring,long,egoist.protocol.policy.Memory,long)</exclude>
                 </excludes>
               </parameter>
             </configuration>

@@ -4,7 +4,10 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.Parameters;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -178,16 +181,11 @@ final class GameOverlay {
                 .distinct()
                 .limit(Math.min(count, peers))
                 .mapToObj(peer -> new WiringProblem(
-                        peer,
-                        policy.degree(DIRECTED_LINKS, peers),
-                        PathAlgebra.ADDITIVE,
-                        overlay,
-                        network.row(peer, 0, new int[peers]),
-                        members,
-                        null,
-                        null,
+                        new Chooser(peer, policy.degree(DIRECTED_LINKS, peers), PathAlgebra.ADDITIVE),
+                        Surroundings.of(overlay, network.row(peer, 0, new int[peers]), members),
                         result.wirings()[peer],
-                        peer))
+                        peer,
+                        Memory.NONE))
                 .toArray(WiringProblem[]::new);
     }
 }

@@ -5,8 +5,10 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.ShortestPaths;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.FinishedRows;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.SwapOrder;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
@@ -60,16 +62,12 @@ final class Medoids {
         int[] linkCosts = new int[peers + 1];
         linkCosts[peers] = PathAlgebra.NO_LINK;
         problem = new WiringProblem(
-                peers,
-                medoids,
-                PathAlgebra.ADDITIVE,
-                bothWays,
-                linkCosts,
-                IntStream.rangeClosed(0, peers).toArray(),
-                null,
-                null,
+                new Chooser(peers, medoids, PathAlgebra.ADDITIVE),
+                Surroundings.of(
+                        bothWays, linkCosts, IntStream.rangeClosed(0, peers).toArray()),
                 drawn(peers, medoids, seed),
-                seed);
+                seed,
+                Memory.NONE);
         rows = new FinishedRows(problem);
         ids = DBIDUtil.generateStaticDBIDRange(peers);
         relation = new DBIDView(ids);

@@ -4,7 +4,10 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.PolicyHooks;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringCost;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -194,7 +197,12 @@ public final class Overlays {
     }
 
     private WiringProblem problem(int peer, int[] present) {
-        return new WiringProblem(peer, degree, algebra, overlay, costs[peer], present, null, null, wirings[peer], peer);
+        return new WiringProblem(
+                new Chooser(peer, degree, algebra),
+                Surroundings.of(overlay, costs[peer], present),
+                wirings[peer],
+                peer,
+                Memory.NONE);
     }
 
     /** Returns an independent copy of this overlay and its peers' links. */

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Recorded;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.Decision;
@@ -75,6 +78,10 @@ class ScriptCostsTest {
         int[] members = IntStream.range(0, PEERS).toArray();
         int[] candidates = seed % 3 == 0 ? Arrays.copyOfRange(members, 5, 25) : null;
         return new WiringProblem(
-                self, 1, algebra, new Overlay(PEERS, 1), costs, members, null, candidates, Wiring.of(), seed);
+                new Chooser(self, 1, algebra),
+                Surroundings.of(new Overlay(PEERS, 1), costs, members).withCandidates(candidates),
+                Wiring.of(),
+                seed,
+                Memory.NONE);
     }
 }

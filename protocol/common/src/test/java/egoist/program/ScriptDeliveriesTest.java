@@ -7,9 +7,12 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Arrivals;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Observations;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.RunFacts;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.io.IOException;
@@ -55,7 +58,11 @@ class ScriptDeliveriesTest {
         int[] costs = {PathAlgebra.NO_LINK, 1, 2, 3};
         int[] members = {0, 1, 2, 3};
         WiringProblem problem = new WiringProblem(
-                0, 2, PathAlgebra.ADDITIVE, new Overlay(4, 2), costs, members, null, null, Wiring.of(NEIGHBOURS), 1);
+                new Chooser(0, 2, PathAlgebra.ADDITIVE),
+                Surroundings.of(new Overlay(4, 2), costs, members),
+                Wiring.of(NEIGHBOURS),
+                1,
+                Memory.NONE);
         Observations.Access access =
                 new Observations.Access(Reads.of(Reads.Input.DELIVERIES), false, false, true, RunFacts.OF_NODE);
         return problem.with(problem.observations()

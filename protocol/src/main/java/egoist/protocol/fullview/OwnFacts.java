@@ -6,6 +6,7 @@ import egoist.protocol.overlay.LinkStateDatabase;
 import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BriefProblems;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Envelope;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.LinkFacts;
@@ -92,15 +93,17 @@ final class OwnFacts {
     /** Returns the problem in which a talking policy handles a letter. */
     WiringProblem letter(Envelope envelope, Wiring current, Memory memory, long seed) {
         int[] candidates = Mailbox.candidates(current, envelope);
-        Observations observed = Observations.of(memory)
-                .withFacts(read ? facts(current.toArray(), peer -> true, withNeighbours(candidates)) : null);
+        Observations observed = Observations.NONE.withFacts(
+                read ? facts(current.toArray(), peer -> true, withNeighbours(candidates)) : null);
         return BriefProblems.talking(
-                        self,
-                        context.degree(),
-                        context.config().metric().algebra(),
+                        new Chooser(
+                                self,
+                                context.degree(),
+                                context.config().metric().algebra()),
                         candidates,
                         current,
                         seed,
+                        memory,
                         observed)
                 .withTies(context.config().ring().place(self));
     }
@@ -141,7 +144,8 @@ final class OwnFacts {
      */
     WiringProblem withDeliveries(WiringProblem problem) {
         boolean lasting = gap.isLasting() && problem.current().size() < problem.degree();
-        WiringProblem timed = environment.facts()
+        WiringProblem timed = environment
+                .facts()
                 .withDeliveryCosts(
                         lasting ? problem.withDegree(problem.current().size()) : problem)
                 .withDegree(problem.degree());

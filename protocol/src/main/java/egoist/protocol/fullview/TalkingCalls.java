@@ -6,10 +6,12 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.IdSet;
 import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Envelope;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.PolicyHooks;
 import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.TalkingPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.Decision;
@@ -97,19 +99,16 @@ final class TalkingCalls implements PolicyCalls {
         }
         int[] members = SortedIds.union(problem.members(), neighbours);
         return new WiringProblem(
-                self,
-                problem.degree(),
-                problem.algebra(),
-                problem.overlay(),
-                costs,
-                members,
-                context.config().ring().sorted(members),
-                problem.weights(),
-                SortedIds.union(problem.linkable(), neighbours),
+                new Chooser(self, problem.degree(), problem.algebra(), problem.weights(), problem.ties()),
+                new Surroundings.Given(
+                        problem.overlay(),
+                        costs,
+                        members,
+                        context.config().ring().sorted(members),
+                        SortedIds.union(problem.linkable(), neighbours)),
                 problem.current(),
                 problem.seed(),
-                memory,
-                problem.ties());
+                memory);
     }
 
     @Override

@@ -11,8 +11,10 @@ import egoist.protocol.overlay.IdSet;
 import egoist.protocol.overlay.LinkStateDatabase;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.PolicyHooks;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.bestresponse.CandidateFilter;
 import egoist.protocol.policy.runtime.FixedLinks;
@@ -97,19 +99,21 @@ final class View {
         Overlay overlay = overlay(members, announcements, ids);
         int[] weights = context.config().preference().weights(self, members, ids);
         return new WiringProblem(
-                self,
-                context.degree(),
-                context.config().metric().algebra(),
-                overlay,
-                linkCosts,
-                members,
-                context.config().ring().sorted(members),
-                orphans.weights(overlay, members, chosen, weights),
-                candidates(members, chosen, ids, seed),
+                new Chooser(
+                        self,
+                        context.degree(),
+                        context.config().metric().algebra(),
+                        orphans.weights(overlay, members, chosen, weights),
+                        context.config().ring().place(self)),
+                new Surroundings.Given(
+                        overlay,
+                        linkCosts,
+                        members,
+                        context.config().ring().sorted(members),
+                        candidates(members, chosen, ids, seed)),
                 chosen,
                 seed,
-                memory,
-                context.config().ring().place(self));
+                memory);
     }
 
     /**

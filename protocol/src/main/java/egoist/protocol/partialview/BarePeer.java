@@ -15,6 +15,7 @@ import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.RefusalException;
 import egoist.protocol.policy.BriefProblems;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Envelope;
 import egoist.protocol.policy.LinkFacts;
 import egoist.protocol.policy.Memory;
@@ -155,9 +156,14 @@ public final class BarePeer implements OverlayPeer {
         long now = environment.nowMicros();
         WiringPolicy policy = PolicyHooks.forPeer(config.policy(), id);
         mailbox.heardOf(id);
-        Observations observed = Observations.ofCall(memory, facts(now), mailbox.call(links, envelope, now));
+        Observations observed = Observations.ofCall(facts(now), mailbox.call(links, envelope, now));
         WiringProblem problem = BriefProblems.talkingOnDemand(
-                id, config.degree(), PathAlgebra.ADDITIVE, candidates, links, random.nextLong(), observed);
+                new Chooser(id, config.degree(), PathAlgebra.ADDITIVE),
+                candidates,
+                links,
+                random.nextLong(),
+                memory,
+                observed);
         Decision decision = Decision.of(policy, problem);
         memory = decision.nextMemory(policy, problem);
         mailbox.send(decision, now, (letter, to) -> environment.send(to, letter));

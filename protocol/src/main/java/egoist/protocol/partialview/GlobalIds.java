@@ -2,8 +2,10 @@ package egoist.protocol.partialview;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Observations;
 import egoist.protocol.policy.Renumbering;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import java.util.Objects;
@@ -48,18 +50,17 @@ final class GlobalIds {
                 .renumbered(to)
                 .withLinkCounts(localCounts == null ? null : linkCounts);
         return new WiringProblem(
-                ids[local.self()],
-                local.degree(),
-                local.algebra(),
-                overlay,
-                costs,
-                to.set(local.members()),
-                to.list(local.ring()),
-                weights,
-                to.set(Objects.requireNonNull(local.candidates())),
-                Renumbering.wiring(local.current(), to.ids()),
-                local.seed(),
-                observed);
+                        new Chooser(ids[local.self()], local.degree(), local.algebra(), weights),
+                        new Surroundings.Given(
+                                overlay,
+                                costs,
+                                to.set(local.members()),
+                                to.list(local.ring()),
+                                to.set(Objects.requireNonNull(local.candidates()))),
+                        Renumbering.wiring(local.current(), to.ids()),
+                        local.seed(),
+                        local.memory())
+                .with(observed);
     }
 
     private void reserve(int[] ids) {

@@ -10,6 +10,7 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Arrivals;
 import egoist.protocol.policy.BriefProblems;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Discovery;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.LinkFacts;
@@ -18,6 +19,7 @@ import egoist.protocol.policy.Observations;
 import egoist.protocol.policy.PolicyHints;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.ArrivalLog;
@@ -124,19 +126,17 @@ final class LocalProblems {
                 .withLinkCounts(countsLinks ? linkCounts(known, inquiry) : null)
                 .withLandmarks(vectors == null ? null : vectors.distances(inquiry, ids.peersWith()));
         WiringProblem problem = new WiringProblem(
-                0,
-                degree,
-                PathAlgebra.ADDITIVE,
-                overlay,
-                costs,
-                members,
-                /* ring= */ members,
-                weights,
-                union(ids.ids(candidates)),
-                Wiring.of(ids.ids(current)),
-                inquiry.seed,
-                observed,
-                self.config.ring().place(self.id));
+                        new Chooser(
+                                0,
+                                degree,
+                                PathAlgebra.ADDITIVE,
+                                weights,
+                                self.config.ring().place(self.id)),
+                        Surroundings.of(overlay, costs, members).withCandidates(union(ids.ids(candidates))),
+                        Wiring.of(ids.ids(current)),
+                        inquiry.seed,
+                        memory)
+                .with(observed);
         if (talker != null) {
             return talker.round(problem, ids.peersWith(), needs);
         }
@@ -235,9 +235,9 @@ final class LocalProblems {
                 .toArray();
     }
 
-    /** Returns the policy's memory with the observations that it reads. */
+    /** Returns the observations that the policy reads. */
     private Observations observed(Reads reads, Discovery needs, int[] known) {
-        Observations all = Observations.of(memory);
+        Observations all = Observations.NONE;
         all = reads.has(Input.VIEW) ? all.withView(ids.ids(nearest.peers())) : all;
         if (facts != null) {
             facts.know(known);

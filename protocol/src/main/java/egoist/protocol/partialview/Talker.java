@@ -6,6 +6,7 @@ import egoist.protocol.Timer;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BriefProblems;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Discovery;
 import egoist.protocol.policy.Envelope;
 import egoist.protocol.policy.InLinkRule;
@@ -86,9 +87,9 @@ final class Talker {
         Arrays.setAll(ids, id -> id < peers.length && peers[id] >= 0 ? peers[id] : unused + id);
         WiringProblem problem = globalIds.convert(local, ids, needs.links() || needs.deliveries());
         Wiring current = table.wanted();
-        Observations observed =
-                problem.observations().withOwn(memory).withFacts(facts(problem.members(), current.toArray()));
-        return call(problem.withDegree(self.config.degree()).after(current, observed), null);
+        Observations observed = problem.observations().withFacts(facts(problem.members(), current.toArray()));
+        return call(
+                problem.withDegree(self.config.degree()).after(current, memory).with(observed), null);
     }
 
     /** Notes the sender and the named peers of a letter, for a policy that reads costs. */
@@ -168,14 +169,13 @@ final class Talker {
     }
 
     private WiringProblem brief(int[] candidates, Wiring current) {
-        Observations observed = Observations.of(memory).withFacts(facts(candidates, current.toArray()));
+        Observations observed = Observations.NONE.withFacts(facts(candidates, current.toArray()));
         return BriefProblems.talking(
-                self.id,
-                self.config.degree(),
-                PathAlgebra.ADDITIVE,
+                new Chooser(self.id, self.config.degree(), PathAlgebra.ADDITIVE),
                 candidates,
                 current,
                 self.random.nextLong(),
+                memory,
                 observed);
     }
 
@@ -209,7 +209,8 @@ final class Talker {
     }
 
     private void dropped(int letters) {
-        IntStream.range(0, letters).forEach(letter -> self.environment.listener().letterDropped());
+        IntStream.range(0, letters)
+                .forEach(letter -> self.environment.listener().letterDropped());
     }
 
     boolean isSolving() {

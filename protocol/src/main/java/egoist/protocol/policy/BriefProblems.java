@@ -26,22 +26,16 @@ public final class BriefProblems {
             int self, int degree, PathAlgebra algebra, LinkFacts facts, Wiring current, long seed, Memory memory) {
         int[] members = SortedIds.union(facts.peers(), self);
         Surroundings others = new Surroundings.Given(NO_LINKS, NONE, members, members, NONE);
-        Observations observed = Observations.of(memory).withFacts(facts);
-        return WiringProblem.of(self, degree, algebra, others, null, current, seed, observed);
+        return new WiringProblem(new Chooser(self, degree, algebra), others, current, seed, memory)
+                .with(Observations.NONE.withFacts(facts));
     }
 
     /**
      * Returns the problem of a talking policy. Its members are the peer, the candidates and any partners in the observations.
      */
     public static WiringProblem talking(
-            int self,
-            int degree,
-            PathAlgebra algebra,
-            int[] candidates,
-            Wiring current,
-            long seed,
-            Observations observed) {
-        return WiringProblem.of(self, degree, algebra, few(self, candidates, observed), null, current, seed, observed);
+            Chooser who, int[] candidates, Wiring current, long seed, Memory memory, Observations observed) {
+        return new WiringProblem(who, few(who.id(), candidates, observed), current, seed, memory).with(observed);
     }
 
     /**
@@ -49,15 +43,9 @@ public final class BriefProblems {
      * saved, or passed to another thread.
      */
     public static WiringProblem talkingOnDemand(
-            int self,
-            int degree,
-            PathAlgebra algebra,
-            Supplier<int[]> candidates,
-            Wiring current,
-            long seed,
-            Observations observed) {
-        Surroundings others = Surroundings.onDemand(() -> few(self, candidates.get(), observed));
-        return WiringProblem.of(self, degree, algebra, others, null, current, seed, observed);
+            Chooser who, Supplier<int[]> candidates, Wiring current, long seed, Memory memory, Observations observed) {
+        Surroundings others = Surroundings.onDemand(() -> few(who.id(), candidates.get(), observed));
+        return new WiringProblem(who, others, current, seed, memory).with(observed);
     }
 
     private static Surroundings few(int self, int[] candidates, Observations observed) {

@@ -7,11 +7,6 @@ import org.jspecify.annotations.Nullable;
  * Carries the optional inputs of a neighbour selection policy, such as the ages of links or the arrival times of
  * messages. The simulator or node fills in this record, and the policy reads it through {@link Observed}.
  *
- * <p>A policy receives its input as a {@link WiringProblem}, whose field {@code memory} holds this record in place of
- * the state that the policy saves between decisions. This record wraps the saved state ({@code own}). The accessor
- * {@link WiringProblem#memory} unwraps that state, so the policy sees no difference.
- *
- * @param own the memory that the policy returned last
  * @param arrivals null if no published messages are scored
  * @param view the nearby peers found by a peer that knows only a sample of the overlay
  * @param floods the blocks that the simulator has flooded for all peers at once, if it has
@@ -22,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param outbox null except during a call of a policy in Java
  */
 public record Observations(
-        Memory own,
         @Nullable LinkFacts facts,
         @Nullable Arrivals arrivals,
         int @Nullable [] view,
@@ -31,8 +25,9 @@ public record Observations(
         @Nullable LandmarkDistances landmarks,
         @Nullable Access access,
         @Nullable Call call,
-        @Nullable PolicyOutbox outbox)
-        implements Memory {
+        @Nullable PolicyOutbox outbox) {
+
+    public static final Observations NONE = new Observations(null, null, null, null, null, null, null, null, null);
 
     /**
      * What a user's policy may read.
@@ -43,56 +38,45 @@ public record Observations(
      */
     public record Access(Reads reads, boolean request, boolean weighted, boolean oneWay, RunFacts run) {}
 
-    /** Returns the observations that a problem's memory component holds, which are empty if it is a plain memory. */
-    public static Observations of(Memory memory) {
-        return memory instanceof Observations all
-                ? all
-                : new Observations(memory, null, null, null, null, null, null, null, null, null);
-    }
-
-    /** Returns the observations of a call of a talking policy, which has the given memory of its own. */
-    public static Observations ofCall(Memory own, @Nullable LinkFacts facts, Call call) {
-        return new Observations(own, facts, null, null, null, null, null, null, call, null);
-    }
-
-    public Observations withOwn(Memory other) {
-        return new Observations(other, facts, arrivals, view, floods, linkCounts, landmarks, access, call, outbox);
+    /** Returns the observations of a call of a talking policy. */
+    public static Observations ofCall(@Nullable LinkFacts facts, Call call) {
+        return new Observations(facts, null, null, null, null, null, null, call, null);
     }
 
     public Observations withFacts(@Nullable LinkFacts other) {
-        return new Observations(own, other, arrivals, view, floods, linkCounts, landmarks, access, call, outbox);
+        return new Observations(other, arrivals, view, floods, linkCounts, landmarks, access, call, outbox);
     }
 
     public Observations withArrivals(Arrivals other) {
-        return new Observations(own, facts, other, view, floods, linkCounts, landmarks, access, call, outbox);
+        return new Observations(facts, other, view, floods, linkCounts, landmarks, access, call, outbox);
     }
 
     public Observations withView(int[] other) {
-        return new Observations(own, facts, arrivals, other, floods, linkCounts, landmarks, access, call, outbox);
+        return new Observations(facts, arrivals, other, floods, linkCounts, landmarks, access, call, outbox);
     }
 
     public Observations withFloods(@Nullable FloodedBlocks other) {
-        return new Observations(own, facts, arrivals, view, other, linkCounts, landmarks, access, call, outbox);
+        return new Observations(facts, arrivals, view, other, linkCounts, landmarks, access, call, outbox);
     }
 
     public Observations withLinkCounts(int @Nullable [] other) {
-        return new Observations(own, facts, arrivals, view, floods, other, landmarks, access, call, outbox);
+        return new Observations(facts, arrivals, view, floods, other, landmarks, access, call, outbox);
     }
 
     public Observations withLandmarks(@Nullable LandmarkDistances other) {
-        return new Observations(own, facts, arrivals, view, floods, linkCounts, other, access, call, outbox);
+        return new Observations(facts, arrivals, view, floods, linkCounts, other, access, call, outbox);
     }
 
     public Observations withAccess(@Nullable Access other) {
-        return new Observations(own, facts, arrivals, view, floods, linkCounts, landmarks, other, call, outbox);
+        return new Observations(facts, arrivals, view, floods, linkCounts, landmarks, other, call, outbox);
     }
 
     public Observations withCall(Call other) {
-        return new Observations(own, facts, arrivals, view, floods, linkCounts, landmarks, access, other, outbox);
+        return new Observations(facts, arrivals, view, floods, linkCounts, landmarks, access, other, outbox);
     }
 
     public Observations withOutbox(PolicyOutbox other) {
-        return new Observations(own, facts, arrivals, view, floods, linkCounts, landmarks, access, call, other);
+        return new Observations(facts, arrivals, view, floods, linkCounts, landmarks, access, call, other);
     }
 
     /** Returns the letter to handle, or null for a regular decision. */
@@ -103,7 +87,6 @@ public record Observations(
     /** Returns a peer's observations under other ids. */
     public Observations renumbered(Renumbering to) {
         return new Observations(
-                own,
                 facts == null ? null : facts.renumbered(to.ids()),
                 arrivals == null ? null : new Arrivals(to.list(arrivals.peers()), arrivals.lateness()),
                 view == null ? null : to.list(view),

@@ -58,19 +58,22 @@ public record Renumbering(IntUnaryOperator ids, int size) {
         int[] weights = problem.weights();
         int[] candidates = problem.candidates();
         return new WiringProblem(
-                ids.applyAsInt(problem.self()),
-                problem.degree(),
-                problem.algebra(),
-                brief ? new Overlay(0, 1) : overlay(problem.overlay()),
-                brief ? new int[0] : byId(problem.linkCosts(), PathAlgebra.NO_LINK),
-                set(problem.members()),
-                list(problem.ring()),
-                weights == null ? null : byId(weights, 0),
-                candidates == null ? null : set(candidates),
-                wiring(problem.current(), ids),
-                problem.seed(),
-                problem.observations().renumbered(this),
-                problem.ties());
+                        new Chooser(
+                                ids.applyAsInt(problem.self()),
+                                problem.degree(),
+                                problem.algebra(),
+                                weights == null ? null : byId(weights, 0),
+                                problem.ties()),
+                        new Surroundings.Given(
+                                brief ? new Overlay(0, 1) : overlay(problem.overlay()),
+                                brief ? new int[0] : byId(problem.linkCosts(), PathAlgebra.NO_LINK),
+                                set(problem.members()),
+                                list(problem.ring()),
+                                candidates == null ? null : set(candidates)),
+                        wiring(problem.current(), ids),
+                        problem.seed(),
+                        problem.memory())
+                .with(problem.observations().renumbered(this));
     }
 
     public static Wiring wiring(Wiring wiring, IntUnaryOperator ids) {

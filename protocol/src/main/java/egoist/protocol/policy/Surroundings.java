@@ -1,5 +1,6 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import java.util.function.Supplier;
@@ -8,10 +9,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parts of a policy's input ({@link WiringProblem}) that describe the other peers. Building them can take far longer
  * than the decision itself, and many policies read only some of them. A simulator therefore implements this interface
- * to compute each part when it is first read. {@link WiringProblem} documents the parts.
+ * to compute each part when it is first read. Other programs call {@link #of}. {@link WiringProblem} documents the parts.
  */
 public interface Surroundings {
-    /** Parts that exist already. */
+    /**
+     * Returns surroundings in which the ring is in order of id, and every member with a link cost is a candidate.
+     *
+     * @param overlay the links of all peers as known to the deciding peer. It may contain that peer's own links, which a
+     *     policy must ignore; the rest is the <em>residual graph</em>
+     * @param linkCosts for each peer id, the cost of a direct link to it, 0 to {@link PathAlgebra#MAX_LINK_COST}, or
+     *     {@link PathAlgebra#NO_LINK} if no link is possible (the deciding peer, non-members and unmeasured peers)
+     * @param members ids of the members, including the deciding peer, ascending; these are the destinations
+     *     (<em>targets</em>) whose paths make up the cost
+     */
+    static Surroundings of(Overlay overlay, int[] linkCosts, int[] members) {
+        return new Given(overlay, linkCosts, members, members, null);
+    }
+
+    /**
+     * Parts that exist already.
+     *
+     * @hidden
+     */
+    @Internal
     record Given(Overlay overlay, int[] linkCosts, int[] members, int[] ring, int @Nullable [] candidates)
             implements Surroundings {
         @Override
@@ -67,7 +87,17 @@ public interface Surroundings {
         };
     }
 
-    /** Returns the parts that a supplier builds, when the first of them is read. Only one thread may read them. */
+    /** Returns the same parts with the members in another circular order. */
+    default Surroundings onRing(int[] order) {
+        return new Given(overlay(), linkCosts(), members(), order, candidates());
+    }
+
+    /**
+     * Returns the parts that a supplier builds, when the first of them is read. Only one thread may read them.
+     *
+     * @hidden
+     */
+    @Internal
     static Surroundings onDemand(Supplier<Surroundings> builder) {
         return new Derived() {
             private @Nullable Surroundings built;
@@ -82,7 +112,12 @@ public interface Surroundings {
         };
     }
 
-    /** Parts that are taken from other ones. */
+    /**
+     * Parts that are taken from other ones.
+     *
+     * @hidden
+     */
+    @Internal
     abstract class Derived implements Surroundings {
         abstract Surroundings source();
 

@@ -2,24 +2,52 @@ package egoist.protocol.policy;
 
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a neighbour selection policy see every link in its input ({@link WiringProblem}) as bidirectional. Some policies
- * treat links as one-way and others as bidirectional, and {@link WiringProblemBuilder} does not know which kind will
- * receive the input. The builder therefore fills the input with one-way links, and attaches this record, which has the
- * same links in both directions.
- *
- * <p>{@code WiringProblem} is a record of the public API, so it cannot get a new field for this purpose. Its field
- * {@code memory}, which is meant for the state that the policy saves between decisions, therefore holds this record
- * instead. This record wraps the saved state ({@code own}).
- *
- * @param carrying all links in both directions
- * @param opened the links that the choosing peer has opened
- * @param own the real value of the field, which is the policy's saved state
+ * Surroundings whose links can also be read as bidirectional. Some policies treat links as one-way and others as
+ * bidirectional, and {@link WiringProblemBuilder} does not know which kind will receive its problem. The overlay of these
+ * surroundings therefore has one-way links, and {@link WiringProblem#forLinks} can switch to the other reading.
  */
-record TwoWayReading(Overlay carrying, Wiring opened, Memory own) implements Memory {
-    /** Returns a problem's memory component without any reading. */
-    static Memory without(Memory memory) {
-        return memory instanceof TwoWayReading reading ? reading.own : memory;
+final class TwoWayReading extends Surroundings.Derived {
+    private final Surroundings oneWay;
+    private final Overlay carrying;
+    private final Wiring leaving;
+    private final Wiring opened;
+
+    /**
+     * @param carrying all links in both directions
+     * @param leaving the links of the deciding peer in the one-way reading
+     * @param opened the links that it has opened in the two-way reading
+     */
+    TwoWayReading(Surroundings oneWay, Overlay carrying, Wiring leaving, Wiring opened) {
+        this.oneWay = oneWay;
+        this.carrying = carrying;
+        this.leaving = leaving;
+        this.opened = opened;
+    }
+
+    @Override
+    Surroundings source() {
+        return oneWay;
+    }
+
+    Overlay carrying() {
+        return carrying;
+    }
+
+    /** Returns the deciding peer's own links in the two-way reading. Links that were chosen later are all its own. */
+    Wiring opened(Wiring current) {
+        return current.equals(leaving) ? opened : current;
+    }
+
+    @Override
+    public Surroundings withCandidates(int @Nullable [] others) {
+        return new TwoWayReading(oneWay.withCandidates(others), carrying, leaving, opened);
+    }
+
+    @Override
+    public Surroundings onRing(int[] order) {
+        return new TwoWayReading(oneWay.onRing(order), carrying, leaving, opened);
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * the policy has returned.
  *
  * <p>To call a policy from your own program or test, create the input with {@link WiringProblemBuilder}, which takes a
- * matrix of delays. The builder validates its arguments, whereas the constructors of this class do not.
+ * matrix of delays. The builder validates its arguments, whereas the constructor of this class does not.
  *
  * <p>In a simulation, the overlay, the costs and the members are computed when they are first read. A policy must
  * therefore not keep its input after it has returned.
@@ -28,176 +28,54 @@ public final class WiringProblem {
     /** The value of {@code ties} that breaks ties by the smaller id. */
     public static final long TIES_BY_ID = Long.MIN_VALUE;
 
-    private final int self;
-    private final int degree;
-    private final PathAlgebra algebra;
+    private final Chooser who;
     private final Surroundings others;
-    private final int @Nullable [] weights;
     private final Wiring current;
     private final long seed;
     private final Memory memory;
-    private final long ties;
+
+    /** Null unless a driver has added any. */
+    private final @Nullable Observations observed;
 
     /**
-     * Creates a problem from all its parts.
+     * Creates a problem from its parts.
      *
-     * @param self the peer that chooses its links
-     * @param degree k, the number of links it may have; at least 1
-     * @param algebra how link costs combine along a path
-     * @param overlay the links of all peers as known to self. It may contain self's own links, which a policy must ignore;
-     *     the rest is the <em>residual graph</em>
-     * @param linkCosts for each peer id, the cost of a direct link from self, 0 to {@link PathAlgebra#MAX_LINK_COST}, or
-     *     {@link PathAlgebra#NO_LINK} if no link is possible (self, non-members and unmeasured peers)
-     * @param members ids of the members, including self, ascending; these are the destinations (<em>targets</em>) whose
-     *     paths make up the cost
-     * @param ring the same ids in a circular order on which all peers agree
-     * @param weights for each peer id, its weight as a target (p_ij in the paper, as integers that sum to at most 2^30);
-     *     null if all are 1
-     * @param candidates ids that self may link to, ascending; null for every member with a link cost
-     * @param current self's current links
+     * @param current the deciding peer's current links
      * @param seed the seed for any random numbers that the policy needs, so that the same input gives the same result
-     * @param memory what the policy remembered from earlier decisions
-     * @param ties the seed of {@link #tieOrder}; the same in all decisions of one peer
+     * @param memory what the policy remembered from earlier decisions, or {@link Memory#NONE}
      */
-    public WiringProblem(
-            int self,
-            int degree,
-            PathAlgebra algebra,
-            Overlay overlay,
-            int[] linkCosts,
-            int[] members,
-            int[] ring,
-            int @Nullable [] weights,
-            int @Nullable [] candidates,
-            Wiring current,
-            long seed,
-            Memory memory,
-            long ties) {
-        this(
-                self,
-                degree,
-                algebra,
-                new Surroundings.Given(overlay, linkCosts, members, ring, candidates),
-                weights,
-                current,
-                seed,
-                memory,
-                ties);
-    }
-
-    /**
-     * Creates a problem whose costly parts may be computed when they are read.
-     *
-     * @hidden
-     */
-    @Internal
-    public static WiringProblem of(
-            int self,
-            int degree,
-            PathAlgebra algebra,
-            Surroundings others,
-            int @Nullable [] weights,
-            Wiring current,
-            long seed,
-            Memory memory) {
-        return new WiringProblem(self, degree, algebra, others, weights, current, seed, memory, self);
+    public WiringProblem(Chooser who, Surroundings others, Wiring current, long seed, Memory memory) {
+        this(who, others, current, seed, memory, null);
     }
 
     private WiringProblem(
-            int self,
-            int degree,
-            PathAlgebra algebra,
+            Chooser who,
             Surroundings others,
-            int @Nullable [] weights,
             Wiring current,
             long seed,
             Memory memory,
-            long ties) {
-        this.self = self;
-        this.degree = degree;
-        this.algebra = algebra;
+            @Nullable Observations observed) {
+        this.who = who;
         this.others = others;
-        this.weights = weights;
         this.current = current;
         this.seed = seed;
         this.memory = memory;
-        this.ties = ties;
-    }
-
-    /** Creates a problem in which the order for breaking ties is seeded with the deciding peer's id. */
-    public WiringProblem(
-            int self,
-            int degree,
-            PathAlgebra algebra,
-            Overlay overlay,
-            int[] linkCosts,
-            int[] members,
-            int[] ring,
-            int @Nullable [] weights,
-            int @Nullable [] candidates,
-            Wiring current,
-            long seed,
-            Memory memory) {
-        this(
-                self,
-                degree,
-                algebra,
-                overlay,
-                linkCosts,
-                members,
-                ring,
-                weights,
-                candidates,
-                current,
-                seed,
-                memory,
-                self);
-    }
-
-    /** Creates a problem whose ring is in order of id. */
-    public WiringProblem(
-            int self,
-            int degree,
-            PathAlgebra algebra,
-            Overlay overlay,
-            int[] linkCosts,
-            int[] members,
-            int @Nullable [] weights,
-            int @Nullable [] candidates,
-            Wiring current,
-            long seed,
-            Memory memory) {
-        this(self, degree, algebra, overlay, linkCosts, members, members, weights, candidates, current, seed, memory);
-    }
-
-    /** Creates a problem whose ring is in order of id, with an empty memory. */
-    public WiringProblem(
-            int self,
-            int degree,
-            PathAlgebra algebra,
-            Overlay overlay,
-            int[] linkCosts,
-            int[] members,
-            int @Nullable [] weights,
-            int @Nullable [] candidates,
-            Wiring current,
-            long seed) {
-        this(self, degree, algebra, overlay, linkCosts, members, weights, candidates, current, seed, Memory.NONE);
+        this.observed = observed;
     }
 
     /** Returns the peer that chooses its links. */
     public int self() {
-        return self;
+        return who.id();
     }
 
     /** Returns k, the number of links that the deciding peer may have. */
     public int degree() {
-        return degree;
+        return who.degree();
     }
 
     /** Returns how link costs combine along a path. */
     public PathAlgebra algebra() {
-        return algebra;
+        return who.algebra();
     }
 
     /** Returns the ids of the members, including the deciding peer, ascending. */
@@ -227,12 +105,12 @@ public final class WiringProblem {
 
     /** Returns the seed of {@link #tieOrder}. */
     public long ties() {
-        return ties;
+        return who.ties();
     }
 
     /** Returns what the policy remembered from earlier decisions. */
     public Memory memory() {
-        return memory instanceof Observations all ? all.own() : TwoWayReading.without(memory);
+        return memory;
     }
 
     /**
@@ -274,7 +152,7 @@ public final class WiringProblem {
      */
     @Internal
     public int peerNumber() {
-        return self == 0 && ties == (int) ties ? (int) ties : self;
+        return self() == 0 && ties() == (int) ties() ? (int) ties() : self();
     }
 
     /**
@@ -295,12 +173,12 @@ public final class WiringProblem {
      */
     public int @Nullable [] weights() {
         require(Input.WEIGHTS);
-        return weights;
+        return who.weights();
     }
 
     private void require(Input input) {
-        if (memory instanceof Observations all) {
-            all.require(input);
+        if (observed != null) {
+            observed.require(input);
         }
     }
 
@@ -315,13 +193,13 @@ public final class WiringProblem {
     }
 
     /**
-     * Returns the memory together with all that a driver has added.
+     * Returns all that a driver has added.
      *
      * @hidden
      */
     @Internal
     public Observations observations() {
-        return Observations.of(TwoWayReading.without(memory));
+        return observed == null ? Observations.NONE : observed;
     }
 
     /**
@@ -330,8 +208,8 @@ public final class WiringProblem {
      * @hidden
      */
     @Internal
-    public WiringProblem with(Observations observed) {
-        return after(current, observed);
+    public WiringProblem with(Observations changed) {
+        return new WiringProblem(who, others, current, seed, memory, changed);
     }
 
     /**
@@ -341,7 +219,7 @@ public final class WiringProblem {
      */
     @Internal
     public PolicyOutbox newOutbox() {
-        return new PolicyOutbox(self, call(), observations().run().speedUp());
+        return new PolicyOutbox(self(), call(), observations().run().speedUp());
     }
 
     /**
@@ -387,7 +265,7 @@ public final class WiringProblem {
      * @throws IllegalArgumentException if the name is invalid, the value is not finite, or the call has already recorded 1,000 values
      */
     public void record(String name, double value) {
-        (memory instanceof Observations ? outbox() : newOutbox()).record(name, value);
+        (observed != null ? outbox() : newOutbox()).record(name, value);
     }
 
     private PolicyOutbox outbox() {
@@ -406,8 +284,7 @@ public final class WiringProblem {
 
     /** Returns a copy with a different overlay and different link costs. */
     public WiringProblem withCosts(Overlay known, int[] costs) {
-        return among(
-                new Surroundings.Given(known, costs, members(), ring(), candidates()), TwoWayReading.without(memory));
+        return among(new Surroundings.Given(known, costs, members(), ring(), candidates()));
     }
 
     /**
@@ -417,11 +294,7 @@ public final class WiringProblem {
      */
     @Internal
     public WiringProblem among(Surroundings changed) {
-        return among(changed, memory);
-    }
-
-    private WiringProblem among(Surroundings changed, Memory past) {
-        return new WiringProblem(self, degree, algebra, changed, weights, current, seed, past, ties);
+        return new WiringProblem(who, changed, current, seed, memory, observed);
     }
 
     /**
@@ -432,35 +305,35 @@ public final class WiringProblem {
      */
     @Internal
     public WiringProblem forLinks(WiringPolicy.LinkUse use) {
-        return use == WiringPolicy.LinkUse.BOTH_WAYS && memory instanceof TwoWayReading reading
-                ? withCosts(reading.carrying(), others.linkCosts()).after(reading.opened(), reading.own())
+        return use == WiringPolicy.LinkUse.BOTH_WAYS && others instanceof TwoWayReading reading
+                ? withCosts(reading.carrying(), others.linkCosts()).after(reading.opened(current), memory)
                 : this;
     }
 
     /** Returns a copy with a different number of links. */
     public WiringProblem withDegree(int links) {
-        return new WiringProblem(self, links, algebra, others, weights, current, seed, memory, ties);
+        return by(new Chooser(who.id(), links, who.algebra(), who.weights(), who.ties()));
     }
 
     /** Returns a copy with a different current wiring and memory. */
     public WiringProblem after(Wiring wiring, Memory past) {
-        Memory next = memory instanceof Observations all && !(past instanceof Observations) ? all.withOwn(past) : past;
-        if (memory instanceof TwoWayReading reading && !(past instanceof Observations)) {
-            next = new TwoWayReading(reading.carrying(), wiring.equals(current) ? reading.opened() : wiring, past);
-        }
-        return new WiringProblem(self, degree, algebra, others, weights, wiring, seed, next, ties);
+        return new WiringProblem(who, others, wiring, seed, past, observed);
     }
 
     /** Returns a copy with a different ring order. */
     public WiringProblem onRing(int[] order) {
-        return among(new Surroundings.Given(others.overlay(), others.linkCosts(), members(), order, candidates()));
+        return among(others.onRing(order));
     }
 
     /**
      * Returns a copy with a different seed for the order in which the deciding peer prefers equally good neighbours.
      */
     public WiringProblem withTies(long own) {
-        return new WiringProblem(self, degree, algebra, others, weights, current, seed, memory, own);
+        return by(new Chooser(who.id(), who.degree(), who.algebra(), who.weights(), own));
+    }
+
+    private WiringProblem by(Chooser other) {
+        return new WiringProblem(other, others, current, seed, memory, observed);
     }
 
     /**
@@ -469,11 +342,12 @@ public final class WiringProblem {
      * regions, a shared order would send all peers to the same few neighbours.
      */
     public long tieOrder(int peer) {
-        return TieOrder.rank(ties, peer);
+        return TieOrder.rank(ties(), peer);
     }
 
     /** Returns the index of the deciding peer in {@link #ring}. */
     public int ringPlace() {
+        int self = self();
         int[] ring = ring();
         // In a ring of all ids in their order, the search ends at once.
         int place = self < ring.length && ring[self] == self ? self : 0;
@@ -497,6 +371,7 @@ public final class WiringProblem {
      * candidates if any are given.
      */
     public int[] linkable() {
+        int self = self();
         int[] from = offered();
         if (others.reachesAll()) {
             return Arrays.binarySearch(from, self) < 0 ? from.clone() : SortedLinks.without(from, self);
@@ -530,7 +405,7 @@ public final class WiringProblem {
     @Internal
     public int[] drawLinkable(int count, RandomGenerator random) {
         int[] from = others.reachesAll() ? offered() : linkable();
-        int own = Arrays.binarySearch(from, self);
+        int own = Arrays.binarySearch(from, self());
         int size = own < 0 ? from.length : from.length - 1;
         return random.ints(size == 0 ? 0 : count, 0, Math.max(1, size))
                 .map(at -> from[own < 0 || at < own ? at : at + 1])
@@ -538,13 +413,14 @@ public final class WiringProblem {
     }
 
     /**
-     * Returns an exception that names the argument which is too short, or else {@code failure}. The constructors
+     * Returns an exception that names the argument which is too short, or else {@code failure}. The constructor
      * cannot check the lengths, because an argument may be short if the policy does not read it.
      */
     ArrayIndexOutOfBoundsException explain(ArrayIndexOutOfBoundsException failure) {
         int[] linkCosts = others.linkCosts();
+        int[] weights = who.weights();
         Overlay overlay = others.overlay();
-        int last = Arrays.stream(members()).max().orElse(self);
+        int last = Arrays.stream(members()).max().orElse(self());
         String need = " for each peer id from 0 to " + last + ", but has ";
         String message;
         if (linkCosts.length <= last) {
@@ -572,14 +448,14 @@ public final class WiringProblem {
     }
 
     private boolean canLinkTo(int peer) {
-        return peer != self && others.reaches(peer);
+        return peer != self() && others.reaches(peer);
     }
 
     /** Returns the current neighbours that the deciding peer may keep, ascending, and at most {@link #degree} of them. */
     public int[] linkableNeighbours() {
         return Arrays.stream(current.toArray())
                 .filter(this::isLinkable)
-                .limit(degree)
+                .limit(degree())
                 .toArray();
     }
 
@@ -596,23 +472,21 @@ public final class WiringProblem {
 
     private List<@Nullable Object> parts() {
         return Arrays.asList(
-                self,
-                degree,
-                algebra,
+                who,
                 others.overlay(),
                 others.linkCosts(),
                 members(),
                 ring(),
-                weights,
                 candidates(),
                 current,
                 seed,
                 memory,
-                ties);
+                observed);
     }
 
     @Override
     public String toString() {
-        return "WiringProblem[self=" + self + ", degree=" + degree + ", current=" + current + ", seed=" + seed + "]";
+        return "WiringProblem[self=" + self() + ", degree=" + degree() + ", current=" + current + ", seed=" + seed
+                + "]";
     }
 }

@@ -210,21 +210,17 @@ public final class WiringProblemBuilder {
 
     /** Returns the problem, which later calls of this builder do not change. */
     public WiringProblem build() {
-        Memory twoWay = new TwoWayReading(carrying.copy(), Wiring.of(targets(opened, self)), Memory.NONE);
         int[] members = IntStream.range(0, peers).toArray();
+        Wiring current = Wiring.of(targets(oneWay, self));
+        Surroundings others = new TwoWayReading(
+                Surroundings.of(oneWay.copy(), delaysMicros[self].clone(), members)
+                        .withCandidates(candidates),
+                carrying.copy(),
+                current,
+                Wiring.of(targets(opened, self)));
         long ownSeed = new SplitMix64(seed * peers + self).nextLong();
         WiringProblem problem = new WiringProblem(
-                self,
-                degree,
-                PathAlgebra.ADDITIVE,
-                oneWay.copy(),
-                delaysMicros[self].clone(),
-                members,
-                weights,
-                candidates,
-                Wiring.of(targets(oneWay, self)),
-                ownSeed,
-                twoWay);
+                new Chooser(self, degree, PathAlgebra.ADDITIVE, weights), others, current, ownSeed, Memory.NONE);
         return problem.forLinks(bothWays ? LinkUse.BOTH_WAYS : LinkUse.ONE_WAY);
     }
 

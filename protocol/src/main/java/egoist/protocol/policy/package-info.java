@@ -10,9 +10,10 @@
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>The interface and its input: {@code WiringPolicy}, {@code WiringProblem}, {@code Memory}, {@code WiringCost}
+ *   <li>The interface and its input: {@code WiringPolicy}, {@code WiringProblem} (made of {@code Chooser} and {@code Surroundings}),
+ *       {@code Memory}, {@code WiringCost}
  *       and {@code TieOrder}. {@code WiringProblemBuilder} (with {@code TwoWayReading}) creates an input from a matrix
- *       of delays. The simulator and the node call the constructors, and use {@code BriefProblems} and
+ *       of delays. The simulator and the node call the constructor, and use {@code BriefProblems} and
  *       {@code Renumbering}.
  *   <li>Optional inputs: a policy declares them with {@code Reads}, and gets them from {@code Observed} and
  *       {@code Deliveries} (with {@code BlockPaths} and {@code ReversedOverlay}). {@code Observations} carries them,

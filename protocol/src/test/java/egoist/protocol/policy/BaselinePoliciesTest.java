@@ -19,7 +19,11 @@ class BaselinePoliciesTest {
             int self, int degree, PathAlgebra algebra, Wiring current, long seed, int... costs) {
         int[] members = IntStream.range(0, costs.length).toArray();
         return new WiringProblem(
-                self, degree, algebra, new Overlay(costs.length, 4), costs, members, null, null, current, seed);
+                new Chooser(self, degree, algebra),
+                Surroundings.of(new Overlay(costs.length, 4), costs, members),
+                current,
+                seed,
+                Memory.NONE);
     }
 
     private static WiringProblem uniform(int peers, int self, int degree, Wiring current, long seed) {

@@ -33,7 +33,11 @@ class BlockPathsTest {
         Overlay overlay = any.overlay()
                 .copy(cost -> (int) Math.min(cost + hop, any.algebra().mostOfLink()), new Overlay(0, 1));
         return new WiringProblem(
-                any.self(), 1, any.algebra(), overlay, any.linkCosts(), any.members(), null, null, any.current(), seed);
+                new Chooser(any.self(), 1, any.algebra()),
+                Surroundings.of(overlay, any.linkCosts(), any.members()),
+                any.current(),
+                seed,
+                Memory.NONE);
     }
 
     private static long byDefinition(WiringProblem problem, int source, int[] partners) {
@@ -79,7 +83,11 @@ class BlockPathsTest {
             int[] members = IntStream.range(0, peers).toArray();
             int[] lastHops = RandomProblems.linkCosts(peers, 0, costLimit, seed);
             WiringProblem problem = new WiringProblem(
-                    0, 1, PathAlgebra.ADDITIVE, overlay, lastHops, members, null, null, Wiring.of(), seed);
+                    new Chooser(0, 1, PathAlgebra.ADDITIVE),
+                    Surroundings.of(overlay, lastHops, members),
+                    Wiring.of(),
+                    seed,
+                    Memory.NONE);
             long[] whole = new long[peers];
             for (int search = 0; search < 50; search++) {
                 int[] sources = random.ints(30, 1, peers).toArray();

@@ -47,7 +47,11 @@ class BothWaysTest {
                 .toArray();
         int[] members = IntStream.range(0, PEERS).toArray();
         return new WiringProblem(
-                0, LINKS, PathAlgebra.ADDITIVE, overlay, linkCosts, members, null, null, Wiring.of(own), seed);
+                new Chooser(0, LINKS, PathAlgebra.ADDITIVE),
+                Surroundings.of(overlay, linkCosts, members),
+                Wiring.of(own),
+                seed,
+                Memory.NONE);
     }
 
     private static int distance(int[] x, int[] y, int from, int to) {

@@ -25,16 +25,14 @@ class OtherObjectivesTest {
         Overlay overlay = RandomProblems.overlay(peers, 2, 5_000, seed);
         int self = (int) (seed % peers);
         return new WiringProblem(
-                self,
-                degree,
-                PathAlgebra.ADDITIVE,
-                overlay,
-                RandomProblems.linkCosts(peers, self, 5_000, seed),
-                IntStream.range(0, peers).toArray(),
-                null,
-                null,
+                new Chooser(self, degree, PathAlgebra.ADDITIVE),
+                Surroundings.of(
+                        overlay,
+                        RandomProblems.linkCosts(peers, self, 5_000, seed),
+                        IntStream.range(0, peers).toArray()),
                 RandomProblems.links(overlay, self),
-                seed);
+                seed,
+                Memory.NONE);
     }
 
     private static long longest(WiringProblem problem, Wiring wiring) {

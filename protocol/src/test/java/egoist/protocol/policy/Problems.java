@@ -37,13 +37,21 @@ final class Problems {
         }
         int degree = 1 + random.nextInt(6);
         WiringProblem problem = new WiringProblem(
-                self, degree, algebra, overlay, linkCosts, members, null, null, Wiring.EMPTY, random.nextLong());
+                new Chooser(self, degree, algebra),
+                Surroundings.of(overlay, linkCosts, members),
+                Wiring.EMPTY,
+                random.nextLong(),
+                Memory.NONE);
         int[] linkable = problem.linkable();
         int[] current = Arrays.stream(linkable)
                 .filter(peer -> random.nextBoolean())
                 .limit(degree)
                 .toArray();
         return new WiringProblem(
-                self, degree, algebra, overlay, linkCosts, members, null, null, Wiring.of(current), random.nextLong());
+                new Chooser(self, degree, algebra),
+                Surroundings.of(overlay, linkCosts, members),
+                Wiring.of(current),
+                random.nextLong(),
+                Memory.NONE);
     }
 }

@@ -87,16 +87,12 @@ class SearchPoliciesTest {
         Arrays.fill(linkCosts, 1);
         linkCosts[0] = PathAlgebra.NO_LINK;
         WiringProblem problem = new WiringProblem(
-                0,
-                8,
-                PathAlgebra.ADDITIVE,
-                new Overlay(200, 1),
-                linkCosts,
-                IntStream.range(0, 200).toArray(),
-                null,
-                null,
+                new Chooser(0, 8, PathAlgebra.ADDITIVE),
+                Surroundings.of(
+                        new Overlay(200, 1), linkCosts, IntStream.range(0, 200).toArray()),
                 Wiring.EMPTY,
-                0);
+                0,
+                Memory.NONE);
         String message = assertThrows(IllegalArgumentException.class, () -> new OptimalWiring().choose(problem))
                 .getMessage();
         assertTrue(message.contains("up to 2 links to 199 peers, or 8 links to up to 30 peers"), message);

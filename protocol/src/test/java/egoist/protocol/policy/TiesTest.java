@@ -28,16 +28,11 @@ class TiesTest {
                 .toArray();
         costs[self] = PathAlgebra.NO_LINK;
         return new WiringProblem(
-                self,
-                2 * LINKS,
-                PathAlgebra.ADDITIVE,
-                new Overlay(PEERS, 2 * LINKS),
-                costs,
-                ALL,
-                null,
-                null,
+                new Chooser(self, 2 * LINKS, PathAlgebra.ADDITIVE),
+                Surroundings.of(new Overlay(PEERS, 2 * LINKS), costs, ALL),
                 Wiring.EMPTY,
-                seed);
+                seed,
+                Memory.NONE);
     }
 
     private static int mostPopular(List<Wiring> wirings) {

@@ -65,16 +65,12 @@ class WiringPolicyContractTest {
             WiringProblem problem = problem(policy, seed);
             Wiring wiring = policy.choose(problem);
             WiringProblem later = new WiringProblem(
-                    problem.self(),
-                    problem.degree(),
-                    problem.algebra(),
-                    problem.overlay(),
-                    problem.linkCosts(),
-                    problem.members(),
-                    problem.weights(),
-                    problem.candidates(),
+                    new Chooser(problem.self(), problem.degree(), problem.algebra(), problem.weights()),
+                    Surroundings.of(problem.overlay(), problem.linkCosts(), problem.members())
+                            .withCandidates(problem.candidates()),
                     problem.current(),
-                    ~seed);
+                    ~seed,
+                    Memory.NONE);
             assertEquals(wiring, policy.choose(later), entry.name() + ", seed " + seed);
         }
     }

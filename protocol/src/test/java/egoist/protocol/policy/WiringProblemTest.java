@@ -25,18 +25,20 @@ class WiringProblemTest {
     /** Returns a problem of four members whose arguments have the given sizes. */
     private static WiringProblem problem(int overlay, int linkCosts, int weights) {
         return new WiringProblem(
-                0,
-                2,
-                PathAlgebra.ADDITIVE,
-                new Overlay(overlay, 1),
-                IntStream.range(0, linkCosts)
-                        .map(peer -> peer == 0 ? PathAlgebra.NO_LINK : peer)
-                        .toArray(),
-                IntStream.range(0, PEERS).toArray(),
-                IntStream.rangeClosed(1, weights).toArray(),
-                null,
+                new Chooser(
+                        0,
+                        2,
+                        PathAlgebra.ADDITIVE,
+                        IntStream.rangeClosed(1, weights).toArray()),
+                Surroundings.of(
+                        new Overlay(overlay, 1),
+                        IntStream.range(0, linkCosts)
+                                .map(peer -> peer == 0 ? PathAlgebra.NO_LINK : peer)
+                                .toArray(),
+                        IntStream.range(0, PEERS).toArray()),
                 Wiring.of(),
-                0);
+                0,
+                Memory.NONE);
     }
 
     private static String failure(Consumer<WiringProblem> use, WiringProblem problem) {
@@ -66,9 +68,14 @@ class WiringProblemTest {
     @Test
     void partsOnDemandAreBuiltOnceAndOnlyIfTheyAreRead() {
         AtomicInteger built = new AtomicInteger();
-        Observations observed = Observations.ofCall(Memory.NONE, null, new Call(PEERS, 1, 1, null));
+        Observations observed = Observations.ofCall(null, new Call(PEERS, 1, 1, null));
         WiringProblem problem = BriefProblems.talkingOnDemand(
-                0, 2, PathAlgebra.ADDITIVE, () -> new int[] {built.incrementAndGet()}, Wiring.EMPTY, 0, observed);
+                new Chooser(0, 2, PathAlgebra.ADDITIVE),
+                () -> new int[] {built.incrementAndGet()},
+                Wiring.EMPTY,
+                0,
+                Memory.NONE,
+                observed);
         WiringProblem copy = problem.withDegree(1).after(Wiring.of(2), Memory.NONE);
         copy.withCandidates(new int[0]).newOutbox();
         assertEquals(0, built.get());
@@ -76,6 +83,18 @@ class WiringProblemTest {
         assertArrayEquals(new int[] {1}, problem.linkable());
         assertEquals(problem, copy.withDegree(2).after(Wiring.EMPTY, Memory.NONE));
         assertEquals(1, built.get());
+    }
+
+    /** The upgrade step in {@code compatibility.md}, applied to the example of release 0.2. */
+    @Test
+    void theConstructorPosesTheProblemOfAnEarlierProgram() {
+        Overlay ring = new Overlay(5, 1);
+        IntStream.range(1, 5).forEach(peer -> ring.add(peer, peer % 4 + 1, 30_000));
+        int[] costs = {PathAlgebra.NO_LINK, 20_000, 25_000, 35_000, 60_000};
+        Surroundings others = Surroundings.of(ring, costs, new int[] {0, 1, 2, 3, 4});
+        WiringProblem problem =
+                new WiringProblem(new Chooser(0, 2, PathAlgebra.ADDITIVE, null), others, Wiring.EMPTY, 1, Memory.NONE);
+        assertEquals(Wiring.of(1, 3), new BestResponse().choose(problem));
     }
 
     @Test

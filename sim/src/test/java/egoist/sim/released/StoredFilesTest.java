@@ -306,10 +306,9 @@ class StoredFilesTest {
     void programsOnTheLibraryCompileAndRun() throws Exception {
         Path programs = copy("3876b80/programs");
         String classPath = System.getProperty("java.class.path");
-        String[] options = {"-proc:none", "-cp", classPath, programs + "/Compare.java", programs + "/Decide.java"};
+        String[] options = {"-proc:none", "-cp", classPath, programs + "/Compare.java"};
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, options));
 
-        assertEquals(List.of("peer 0 links to [1, 3]"), run(programs, "Decide"));
         List<String> stored = costs(SAMPLES.resolve("3876b80/results-own")).entrySet().stream()
                 .filter(row -> !row.getKey().startsWith("mine"))
                 .map(row -> row.getKey() + ": " + Math.round(row.getValue()) + " ms")

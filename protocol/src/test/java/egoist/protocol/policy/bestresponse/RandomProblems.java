@@ -3,6 +3,9 @@ package egoist.protocol.policy.bestresponse;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import java.util.SplittableRandom;
@@ -40,16 +43,12 @@ public final class RandomProblems {
         }
         int degree = random.nextInt(10) == 0 ? random.nextInt(1, peers + 2) : random.nextInt(1, 7);
         return new WiringProblem(
-                self,
-                degree,
-                algebra,
-                overlay,
-                linkCosts,
-                members,
-                random.nextInt(3) == 0 ? weights(random, peers) : null,
-                random.nextInt(4) == 0 ? subset(random, peers, 0.5) : null,
+                new Chooser(self, degree, algebra, random.nextInt(3) == 0 ? weights(random, peers) : null),
+                Surroundings.of(overlay, linkCosts, members)
+                        .withCandidates(random.nextInt(4) == 0 ? subset(random, peers, 0.5) : null),
                 current(random, overlay, self, peers),
-                seed);
+                seed,
+                Memory.NONE);
     }
 
     /** An overlay in which every peer has {@code degree} links at random. */
@@ -92,16 +91,11 @@ public final class RandomProblems {
             linkCosts[peer] = peer == 0 ? PathAlgebra.NO_LINK : (int) StrictMath.hypot(x[0] - x[peer], y[0] - y[peer]);
         }
         return new WiringProblem(
-                0,
-                degree,
-                PathAlgebra.ADDITIVE,
-                overlay,
-                linkCosts,
-                IntStream.range(0, peers).toArray(),
-                null,
-                null,
+                new Chooser(0, degree, PathAlgebra.ADDITIVE),
+                Surroundings.of(overlay, linkCosts, IntStream.range(0, peers).toArray()),
                 links(overlay, 0),
-                seed);
+                seed,
+                Memory.NONE);
     }
 
     /** The wiring {@code peer} has in the overlay. */

@@ -8,6 +8,9 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BestResponse;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -22,16 +25,14 @@ class SampledBestResponseTest {
         Overlay overlay = RandomProblems.overlay(peers, 3, 5_000, seed);
         int self = (int) (seed % peers);
         return new WiringProblem(
-                self,
-                3,
-                PathAlgebra.ADDITIVE,
-                overlay,
-                RandomProblems.linkCosts(peers, self, 5_000, seed),
-                IntStream.range(0, peers).toArray(),
-                null,
-                null,
+                new Chooser(self, 3, PathAlgebra.ADDITIVE),
+                Surroundings.of(
+                        overlay,
+                        RandomProblems.linkCosts(peers, self, 5_000, seed),
+                        IntStream.range(0, peers).toArray()),
                 RandomProblems.links(overlay, self),
-                seed);
+                seed,
+                Memory.NONE);
     }
 
     @ParameterizedTest
@@ -103,16 +104,11 @@ class SampledBestResponseTest {
         overlay.add(29, 0, 10);
         int[] costs = IntStream.range(0, 30).map(peer -> peer == 0 ? -1 : 10).toArray();
         WiringProblem problem = new WiringProblem(
-                0,
-                3,
-                PathAlgebra.ADDITIVE,
-                overlay,
-                costs,
-                IntStream.range(0, 30).toArray(),
-                null,
-                null,
+                new Chooser(0, 3, PathAlgebra.ADDITIVE),
+                Surroundings.of(overlay, costs, IntStream.range(0, 30).toArray()),
                 Wiring.of(1),
-                5);
+                5,
+                Memory.NONE);
         Wiring chosen = new SampledBestResponse(4, 4, 0, new BestResponse()).choose(problem);
         assertTrue(chosen.contains(28) && chosen.contains(29), chosen.toString());
     }

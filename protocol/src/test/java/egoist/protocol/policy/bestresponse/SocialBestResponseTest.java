@@ -9,6 +9,9 @@ import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.SortedLinks;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BestResponse;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringCost;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
@@ -24,16 +27,14 @@ class SocialBestResponseTest {
         Overlay overlay = RandomProblems.overlay(PEERS, linksEach, 5_000, seed);
         int self = (int) (seed % PEERS);
         return new WiringProblem(
-                self,
-                3,
-                algebra,
-                overlay,
-                RandomProblems.linkCosts(PEERS, self, 5_000, seed),
-                IntStream.range(0, PEERS).toArray(),
-                null,
-                null,
+                new Chooser(self, 3, algebra),
+                Surroundings.of(
+                        overlay,
+                        RandomProblems.linkCosts(PEERS, self, 5_000, seed),
+                        IntStream.range(0, PEERS).toArray()),
                 RandomProblems.links(overlay, self),
-                seed);
+                seed,
+                Memory.NONE);
     }
 
     /**

@@ -5,7 +5,9 @@ import egoist.protocol.landmark.LinkTable;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
@@ -74,14 +76,8 @@ final class Field {
     WiringProblem problem(int self, long seed, Memory memory) {
         int[] costs = Arrays.stream(members()).map(other -> cost(self, other)).toArray();
         return new WiringProblem(
-                self,
-                degree,
-                PathAlgebra.ADDITIVE,
-                overlay(),
-                costs,
-                members(),
-                null,
-                null,
+                new Chooser(self, degree, PathAlgebra.ADDITIVE),
+                Surroundings.of(overlay(), costs, members()),
                 wirings[self],
                 seed,
                 memory);

@@ -3,7 +3,9 @@ package egoist.protocol.policy.published;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
@@ -78,14 +80,8 @@ final class Acquaintances {
 
     WiringProblem problem(int peer, long seed) {
         return new WiringProblem(
-                peer,
-                degree,
-                PathAlgebra.ADDITIVE,
-                overlay(),
-                costs[peer],
-                members,
-                null,
-                null,
+                new Chooser(peer, degree, PathAlgebra.ADDITIVE),
+                Surroundings.of(overlay(), costs[peer], members),
                 wirings[peer],
                 seed,
                 memories[peer]);

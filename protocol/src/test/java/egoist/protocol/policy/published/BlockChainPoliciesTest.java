@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.PolicyHooks;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -34,7 +37,11 @@ class BlockChainPoliciesTest {
         Arrays.setAll(costs, peer -> peer == self ? PathAlgebra.NO_LINK : 10);
         int[] members = IntStream.range(0, costs.length).toArray();
         return new WiringProblem(
-                self, degree, PathAlgebra.ADDITIVE, overlay, costs, members, weights, null, current, seed);
+                new Chooser(self, degree, PathAlgebra.ADDITIVE, weights),
+                Surroundings.of(overlay, costs, members),
+                current,
+                seed,
+                Memory.NONE);
     }
 
     private static void link(Overlay overlay, int a, int b, int cost) {

@@ -8,9 +8,11 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.OverlayGraphView;
 import egoist.protocol.overlay.ShortestPaths;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.KRandom;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
@@ -55,16 +57,11 @@ class BroadcastTest {
                 .limit(degree)
                 .toArray();
         return new WiringProblem(
-                SELF,
-                degree,
-                PathAlgebra.BOTTLENECK,
-                overlay,
-                widths,
-                IntStream.range(0, PEERS).toArray(),
-                null,
-                null,
+                new Chooser(SELF, degree, PathAlgebra.BOTTLENECK),
+                Surroundings.of(overlay, widths, IntStream.range(0, PEERS).toArray()),
                 Wiring.of(current),
-                lot);
+                lot,
+                Memory.NONE);
     }
 
     /** Returns the maximum flow from the deciding peer to each target, computed by JGraphT. */

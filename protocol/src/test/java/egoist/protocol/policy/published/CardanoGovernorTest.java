@@ -7,8 +7,10 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Arrivals;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Observations;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -59,7 +61,12 @@ class CardanoGovernorTest {
         }
         int[] members = IntStream.range(0, PEERS).toArray();
         Wiring current = Wiring.of(IntStream.rangeClosed(1, hot).toArray());
-        return new WiringProblem(0, hot, PathAlgebra.ADDITIVE, overlay, costs, members, null, null, current, seed);
+        return new WiringProblem(
+                new Chooser(0, hot, PathAlgebra.ADDITIVE),
+                Surroundings.of(overlay, costs, members),
+                current,
+                seed,
+                Memory.NONE);
     }
 
     private static void link(Overlay overlay, int a, int b, int cost) {
@@ -102,12 +109,16 @@ class CardanoGovernorTest {
         assertArrayEquals(numbers(scores), scored[0]);
 
         // Another seed would draw other blocks, so the further decisions get the scores that were just confirmed.
-        Observations counted = Observations.of(Memory.NONE)
-                .withArrivals(arrivals(world.current().toArray(), numbers(scores)));
+        Observations counted =
+                Observations.NONE.withArrivals(arrivals(world.current().toArray(), numbers(scores)));
         int[] demotions = new int[hot + 1];
         for (int repeat = 0; repeat < REPEATS; repeat++) {
-            Wiring next =
-                    cardano.choose(repeat == 0 ? world : withSeed(world, repeat).after(world.current(), counted));
+            Wiring next = cardano.choose(
+                    repeat == 0
+                            ? world
+                            : withSeed(world, repeat)
+                                    .after(world.current(), Memory.NONE)
+                                    .with(counted));
             assertEquals(hot, next.size());
             assertEquals(demoted, world.current().linksNotIn(next));
             IntStream.rangeClosed(1, hot).filter(peer -> !next.contains(peer)).forEach(peer -> demotions[peer]++);
@@ -130,16 +141,11 @@ class CardanoGovernorTest {
 
     private static WiringProblem withSeed(WiringProblem problem, long seed) {
         return new WiringProblem(
-                0,
-                problem.degree(),
-                problem.algebra(),
-                problem.overlay(),
-                problem.linkCosts(),
-                problem.members(),
-                null,
-                null,
+                new Chooser(0, problem.degree(), problem.algebra()),
+                Surroundings.of(problem.overlay(), problem.linkCosts(), problem.members()),
                 problem.current(),
-                seed);
+                seed,
+                Memory.NONE);
     }
 
     private static int[] peersWith(int[] counts, IntPredicate wanted) {

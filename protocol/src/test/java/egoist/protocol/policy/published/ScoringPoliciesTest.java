@@ -8,9 +8,11 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Deliveries;
 import egoist.protocol.policy.KRandom;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -47,7 +49,11 @@ class ScoringPoliciesTest {
         int[] members = IntStream.range(0, PEERS).toArray();
         Wiring current = Wiring.of(IntStream.rangeClosed(1, partnerMs.length).toArray());
         return new WiringProblem(
-                0, partnerMs.length, PathAlgebra.ADDITIVE, overlay, costs, members, null, null, current, seed, memory);
+                new Chooser(0, partnerMs.length, PathAlgebra.ADDITIVE),
+                Surroundings.of(overlay, costs, members),
+                current,
+                seed,
+                memory);
     }
 
     private static void both(Overlay overlay, int a, int b, int cost) {

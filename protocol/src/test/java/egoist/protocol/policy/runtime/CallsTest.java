@@ -9,10 +9,12 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Envelope;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.PolicyOutbox;
 import egoist.protocol.policy.Recorded;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
@@ -24,7 +26,11 @@ import org.junit.jupiter.api.Test;
 /** The limits of what a call emits, and the operations on sets of peers that each call needs. */
 class CallsTest {
     private static final WiringProblem PROBLEM = new WiringProblem(
-            0, 1, PathAlgebra.ADDITIVE, new Overlay(0, 1), new int[0], new int[] {0, 1}, null, null, Wiring.EMPTY, 1);
+            new Chooser(0, 1, PathAlgebra.ADDITIVE),
+            Surroundings.of(new Overlay(0, 1), new int[0], new int[] {0, 1}),
+            Wiring.EMPTY,
+            1,
+            Memory.NONE);
     private static final Letter LETTER = Letter.of(null);
 
     private final Mailbox mailbox = new Mailbox();

@@ -7,8 +7,11 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.Registry;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.KClosest;
+import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -56,16 +59,11 @@ class EntryLimitsTest {
         assertEquals(
                 1,
                 policy.choose(new WiringProblem(
-                                0,
-                                1,
-                                PathAlgebra.ADDITIVE,
-                                new Overlay(20, 1),
-                                members,
-                                members,
-                                null,
-                                null,
+                                new Chooser(0, 1, PathAlgebra.ADDITIVE),
+                                Surroundings.of(new Overlay(20, 1), members, members),
                                 Wiring.EMPTY,
-                                7))
+                                7,
+                                Memory.NONE))
                         .size());
         assertEquals(new NearestOfTwo(), ((DeclaredPolicy) policy).policy());
     }

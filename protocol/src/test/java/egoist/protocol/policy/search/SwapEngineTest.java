@@ -11,7 +11,9 @@ import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BestResponse;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.SwapOrder;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringCost;
@@ -118,7 +120,11 @@ class SwapEngineTest {
                 seed % 5 == 0 ? random.ints(peers, 0, seed % 2 == 0 ? 2 : 1000).toArray() : null;
         int[] candidates = seed % 9 == 0 ? IntStream.range(hubs, peers).toArray() : null;
         return new WiringProblem(
-                self, degree, PathAlgebra.ADDITIVE, overlay, linkCosts, members, weights, candidates, current, seed);
+                new Chooser(self, degree, PathAlgebra.ADDITIVE, weights),
+                Surroundings.of(overlay, linkCosts, members).withCandidates(candidates),
+                current,
+                seed,
+                Memory.NONE);
     }
 
     /** Forty expensive links are replaced by cheap ones, which takes more rounds than {@link PastWalks} caches. */
@@ -138,8 +144,12 @@ class SwapEngineTest {
         }
         int[] members = IntStream.range(0, peers).toArray();
         Wiring dear = Wiring.of(IntStream.rangeClosed(1, degree).toArray());
-        WiringProblem problem =
-                new WiringProblem(0, degree, PathAlgebra.ADDITIVE, overlay, linkCosts, members, null, null, dear, 0);
+        WiringProblem problem = new WiringProblem(
+                new Chooser(0, degree, PathAlgebra.ADDITIVE),
+                Surroundings.of(overlay, linkCosts, members),
+                dear,
+                0,
+                Memory.NONE);
         for (SwapOrder order : SwapOrder.values()) {
             SearchRule rule = new SearchRule(0, 1, order);
             Wiring expected = new PlainSwapSearch(new PrimitiveDijkstra()).improve(problem, new int[0], rule);
@@ -237,7 +247,11 @@ class SwapEngineTest {
             int[] linkCosts = RandomProblems.linkCosts(60, self, 50_000, self);
             Wiring current = RandomProblems.links(overlay, self);
             WiringProblem problem = new WiringProblem(
-                    self, 4, PathAlgebra.ADDITIVE, overlay, linkCosts, members, null, null, current, turn);
+                    new Chooser(self, 4, PathAlgebra.ADDITIVE),
+                    Surroundings.of(overlay, linkCosts, members),
+                    current,
+                    turn,
+                    Memory.NONE);
             Wiring chosen = engine.improve(problem, new int[0], SearchRule.PLAIN);
             assertEquals(definition.improve(problem, new int[0], SearchRule.PLAIN), chosen, "turn " + turn);
             overlay.clear(self);
@@ -269,7 +283,11 @@ class SwapEngineTest {
                 Arrays.sort(present);
                 int[] linkCosts = RandomProblems.linkCosts(peers, self, costLimit, random.nextLong());
                 WiringProblem problem = new WiringProblem(
-                        self, degree, PathAlgebra.ADDITIVE, overlay, linkCosts, present, null, null, Wiring.EMPTY, 0);
+                        new Chooser(self, degree, PathAlgebra.ADDITIVE),
+                        Surroundings.of(overlay, linkCosts, present),
+                        Wiring.EMPTY,
+                        0,
+                        Memory.NONE);
                 Wiring expected =
                         new PlainSwapSearch(new PrimitiveDijkstra()).improve(problem, new int[0], SearchRule.PLAIN);
                 assertEquals(expected, engine.improveFirst(problem, SearchRule.PLAIN, sums), "world " + world);
@@ -307,16 +325,11 @@ class SwapEngineTest {
         Arrays.fill(linkCosts, PathAlgebra.MAX_LINK_COST);
         linkCosts[0] = PathAlgebra.NO_LINK;
         WiringProblem problem = new WiringProblem(
-                0,
-                2,
-                PathAlgebra.ADDITIVE,
-                chain,
-                linkCosts,
-                IntStream.range(0, peers).toArray(),
-                null,
-                null,
+                new Chooser(0, 2, PathAlgebra.ADDITIVE),
+                Surroundings.of(chain, linkCosts, IntStream.range(0, peers).toArray()),
                 Wiring.EMPTY,
-                0);
+                0,
+                Memory.NONE);
         assertEquals(
                 new PlainSwapSearch(new JGraphTDijkstra()).improve(problem, new int[0], SearchRule.PLAIN),
                 new SwapEngine().improve(problem, new int[0], SearchRule.PLAIN));
@@ -346,16 +359,11 @@ class SwapEngineTest {
         linkCosts[hub] = 1;
         Arrays.fill(linkCosts, first, peers, 1);
         WiringProblem problem = new WiringProblem(
-                0,
-                1,
-                PathAlgebra.ADDITIVE,
-                overlay,
-                linkCosts,
-                IntStream.range(0, peers).toArray(),
-                null,
-                null,
+                new Chooser(0, 1, PathAlgebra.ADDITIVE),
+                Surroundings.of(overlay, linkCosts, IntStream.range(0, peers).toArray()),
                 Wiring.of(hub),
-                0);
+                0,
+                Memory.NONE);
         assertEquals(
                 Wiring.of(first),
                 new PlainSwapSearch(new PrimitiveDijkstra()).improve(problem, new int[0], SearchRule.PLAIN));
@@ -376,18 +384,17 @@ class SwapEngineTest {
             Wiring before = engine.improve(all, new int[0], SearchRule.PLAIN);
             int left = (int) (seed % 3);
             WiringProblem fewer = new WiringProblem(
-                    all.self(),
-                    all.degree(),
-                    all.algebra(),
-                    all.overlay(),
-                    all.linkCosts(),
-                    Arrays.stream(all.members())
-                            .filter(peer -> peer == all.self() || peer % 3 != left)
-                            .toArray(),
-                    all.weights(),
-                    all.candidates(),
+                    new Chooser(all.self(), all.degree(), all.algebra(), all.weights()),
+                    Surroundings.of(
+                                    all.overlay(),
+                                    all.linkCosts(),
+                                    Arrays.stream(all.members())
+                                            .filter(peer -> peer == all.self() || peer % 3 != left)
+                                            .toArray())
+                            .withCandidates(all.candidates()),
                     all.current(),
-                    all.seed());
+                    all.seed(),
+                    Memory.NONE);
             Wiring expected = definition.improve(fewer, new int[0], SearchRule.PLAIN);
             assertEquals(expected, engine.improve(fewer, new int[0], SearchRule.PLAIN), "seed " + seed);
             differ += expected.equals(before) ? 0 : 1;
@@ -422,16 +429,11 @@ class SwapEngineTest {
         BestResponse policy = new BestResponse();
         WiringProblem[] problems = IntStream.range(0, 200)
                 .mapToObj(self -> new WiringProblem(
-                        self,
-                        4,
-                        PathAlgebra.ADDITIVE,
-                        overlay,
-                        RandomProblems.linkCosts(200, self, 50_000, self),
-                        members,
-                        null,
-                        null,
+                        new Chooser(self, 4, PathAlgebra.ADDITIVE),
+                        Surroundings.of(overlay, RandomProblems.linkCosts(200, self, 50_000, self), members),
                         RandomProblems.links(overlay, self),
-                        0))
+                        0,
+                        Memory.NONE))
                 .toArray(WiringProblem[]::new);
         com.sun.management.ThreadMXBean threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         long turns = 0;

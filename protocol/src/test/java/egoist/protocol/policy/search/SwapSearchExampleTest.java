@@ -9,6 +9,9 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BestResponse;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringCost;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.bestresponse.OptimalWiring;
@@ -32,7 +35,11 @@ class SwapSearchExampleTest {
         int[] direct = {PathAlgebra.NO_LINK, 10, 15, 20, 35};
         int[] members = {0, 1, 2, 3, 4};
         return new WiringProblem(
-                0, 2, PathAlgebra.ADDITIVE, overlay, direct, members, null, null, Wiring.of(neighbours), 0);
+                new Chooser(0, 2, PathAlgebra.ADDITIVE),
+                Surroundings.of(overlay, direct, members),
+                Wiring.of(neighbours),
+                0,
+                Memory.NONE);
     }
 
     private void startRound(int... neighbours) {

@@ -9,6 +9,9 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.SwapOrder;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
@@ -54,7 +57,11 @@ class TargetGroupsTest {
                 .limit(degree)
                 .toArray());
         return new WiringProblem(
-                self, degree, PathAlgebra.ADDITIVE, overlay, linkCosts, members, weights, null, current, seed);
+                new Chooser(self, degree, PathAlgebra.ADDITIVE, weights),
+                Surroundings.of(overlay, linkCosts, members),
+                current,
+                seed,
+                Memory.NONE);
     }
 
     private static int[] donated(long seed) {

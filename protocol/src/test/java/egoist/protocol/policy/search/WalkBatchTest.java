@@ -7,6 +7,9 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
 import java.util.function.IntBinaryOperator;
@@ -49,7 +52,11 @@ class WalkBatchTest {
                 .toArray();
         int[] weights = seed % 3 == 0 ? random.ints(peers, 0, 2).toArray() : null;
         return new WiringProblem(
-                0, DEGREE, PathAlgebra.ADDITIVE, overlay, linkCosts, members, weights, null, current, seed);
+                new Chooser(0, DEGREE, PathAlgebra.ADDITIVE, weights),
+                Surroundings.of(overlay, linkCosts, members),
+                current,
+                seed,
+                Memory.NONE);
     }
 
     /** Starts a round and returns the candidates that a batch accepts. Odd seeds add a fixed link. */

@@ -7,6 +7,9 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.BestResponse;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringCost;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
@@ -105,6 +108,10 @@ class LocalSearchGapTest {
         int[] members = IntStream.range(0, PEERS).toArray();
         int[] row = costs.row(peer, 0, new int[PEERS]);
         return new WiringProblem(
-                peer, DEGREE, PathAlgebra.ADDITIVE, overlay, row, members, null, null, Wiring.EMPTY, peer);
+                new Chooser(peer, DEGREE, PathAlgebra.ADDITIVE),
+                Surroundings.of(overlay, row, members),
+                Wiring.EMPTY,
+                peer,
+                Memory.NONE);
     }
 }

@@ -129,7 +129,7 @@ public final class Snapshot<T> {
      * policy.
      */
     GraphTypes types() {
-        List<Class<?>> memories = new ArrayList<>(List.of(Observations.class));
+        List<Class<?>> memories = new ArrayList<>();
         WiringPolicy policy = setting.config().policy();
         for (WiringPolicy part : MixedPolicy.parts(policy)) {
             for (Class<?> inner : PolicyDecorator.unwrap(part).getClass().getDeclaredClasses()) {

@@ -6,6 +6,7 @@ import egoist.protocol.overlay.SortedIds;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BriefProblems;
 import egoist.protocol.policy.Call;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Envelope;
 import egoist.protocol.policy.FloodedBlocks;
 import egoist.protocol.policy.InLinkRule;
@@ -201,7 +202,7 @@ final class GameProblems {
      */
     int prefetch(int peer) {
         Wiring wiring = links.wirings()[peer];
-        int kept = memories[peer] instanceof Observations ? 1 : 0;
+        int kept = memories[peer] instanceof Record ? 1 : 0; // a test of the type has to read the object
         return kept + (wiring.size() == 0 ? 0 : wiring.neighbour(wiring.size() - 1));
     }
 
@@ -211,11 +212,16 @@ final class GameProblems {
      * @param allowance the number of further letters that this turn may cause
      */
     TurnsAhead.Turn receive(int peer, Wiring current, Envelope envelope, long seed, int allowance, long nowMicros) {
-        Observations observed =
-                Observations.ofCall(memories[peer], facts(peer, nowMicros), call(peer, allowance, envelope, nowMicros));
+        Observations observed = Observations.ofCall(facts(peer, nowMicros), call(peer, allowance, envelope, nowMicros));
         Supplier<int[]> candidates = () -> Mailbox.candidates(current, envelope);
         return talk(
-                BriefProblems.talkingOnDemand(peer, degrees[peer], seen.algebra(), candidates, current, seed, observed),
+                BriefProblems.talkingOnDemand(
+                        new Chooser(peer, degrees[peer], seen.algebra()),
+                        candidates,
+                        current,
+                        seed,
+                        memories[peer],
+                        observed),
                 nowMicros);
     }
 
@@ -390,7 +396,8 @@ final class GameProblems {
                 present,
                 candidates(peer, present, current, seed));
         int[] own = weights == null ? null : weights[peer];
-        return WiringProblem.of(peer, degrees[peer], seen.algebra(), others, own, current, seed, memories[peer]);
+        return new WiringProblem(
+                new Chooser(peer, degrees[peer], seen.algebra(), own), others, current, seed, memories[peer]);
     }
 
     /** Returns the peers that a peer may choose from; null for all that are present. */

@@ -5,6 +5,9 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BestResponse;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.sim.measure.Measured;
@@ -111,7 +114,11 @@ public final class NewcomerStudy {
         int newcomer = present.length - 1;
         int links = policy.degree(degree, present.length, number);
         WiringProblem problem = new WiringProblem(
-                newcomer, links, algebra, overlay, linkCosts, present, null, null, Wiring.EMPTY, seed);
+                new Chooser(newcomer, links, algebra),
+                Surroundings.of(overlay, linkCosts, present),
+                Wiring.EMPTY,
+                seed,
+                Memory.NONE);
         long[] paths = new long[present.length];
         dijkstra.fromRewired(overlay, algebra, newcomer, policy.choose(problem), linkCosts, paths);
         double sum = 0;

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.KRandom;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.stream.IntStream;
@@ -72,7 +75,11 @@ class DecisionExecutorTest {
         }
         costs[0] = PathAlgebra.NO_LINK;
         return new WiringProblem(
-                0, 4, PathAlgebra.ADDITIVE, new Overlay(20, 4), costs, members, null, null, Wiring.EMPTY, seed);
+                new Chooser(0, 4, PathAlgebra.ADDITIVE),
+                Surroundings.of(new Overlay(20, 4), costs, members),
+                Wiring.EMPTY,
+                seed,
+                Memory.NONE);
     }
 
     private static long pending(DecisionTickets tickets) {

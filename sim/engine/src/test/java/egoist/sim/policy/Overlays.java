@@ -3,6 +3,9 @@ package egoist.sim.policy;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
 import java.util.function.IntBinaryOperator;
@@ -25,7 +28,11 @@ final class Overlays {
 
     static WiringProblem problem(int self, int degree, int[] members, Wiring current) {
         return new WiringProblem(
-                self, degree, PathAlgebra.ADDITIVE, new Overlay(0, 1), new int[0], members, null, null, current, 0);
+                new Chooser(self, degree, PathAlgebra.ADDITIVE),
+                Surroundings.of(new Overlay(0, 1), new int[0], members),
+                current,
+                0,
+                Memory.NONE);
     }
 
     static Wiring links(Structure structure, int self, int degree, int[] members) {

@@ -11,7 +11,10 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.Parameters;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Renumbering;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -149,16 +152,12 @@ class NodeInputsTest {
         }
         int[] ring = IntStream.range(0, PEERS).map(ids).toArray();
         return new WiringProblem(
-                        ids.applyAsInt(self),
-                        3,
-                        PathAlgebra.ADDITIVE,
-                        overlay,
-                        costs,
-                        Arrays.stream(ring).sorted().toArray(),
-                        weights,
-                        null,
+                        new Chooser(ids.applyAsInt(self), 3, PathAlgebra.ADDITIVE, weights),
+                        Surroundings.of(
+                                overlay, costs, Arrays.stream(ring).sorted().toArray()),
                         Wiring.of(ids.applyAsInt((self + 1) % PEERS)),
-                        11)
+                        11,
+                        Memory.NONE)
                 .onRing(ring)
                 .withTies(self);
     }

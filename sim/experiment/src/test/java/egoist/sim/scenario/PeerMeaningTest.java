@@ -11,6 +11,9 @@ import egoist.config.Problem;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.preference.Preference;
 import egoist.sim.Effort;
@@ -220,7 +223,11 @@ class PeerMeaningTest {
                 .toArray();
         int[] all = IntStream.range(0, NODES).toArray();
         return policy.choose(new WiringProblem(
-                        self, 1, PathAlgebra.ADDITIVE, new Overlay(NODES, 1), costs, all, null, null, Wiring.EMPTY, 1))
+                        new Chooser(self, 1, PathAlgebra.ADDITIVE),
+                        Surroundings.of(new Overlay(NODES, 1), costs, all),
+                        Wiring.EMPTY,
+                        1,
+                        Memory.NONE))
                 .toArray();
     }
 

@@ -6,12 +6,14 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BriefProblems;
 import egoist.protocol.policy.Call;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Envelope;
 import egoist.protocol.policy.LinkFacts;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Observations;
 import egoist.protocol.policy.Renumbering;
 import egoist.protocol.policy.RunFacts;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.Decision;
@@ -160,17 +162,16 @@ final class LetterCheck {
     private WiringProblem problem(int peer, @Nullable Envelope envelope) {
         int degree = policy.degree(LINKS, PEERS);
         Wiring current = wirings[peer];
-        Observations observed = Observations.of(memories[peer])
+        Observations observed = Observations.NONE
                 .withFacts(facts(peer))
                 .withCall(new Call(PEERS, allowance, timers.room(peer, nowMicros), envelope));
         if (envelope != null) {
             return BriefProblems.talking(
-                    peer,
-                    degree,
-                    PathAlgebra.ADDITIVE,
+                    new Chooser(peer, degree, PathAlgebra.ADDITIVE),
                     Mailbox.candidates(current, envelope),
                     current,
                     random.nextLong(),
+                    memories[peer],
                     observed);
         }
         Overlay overlay = new Overlay(present, degree);
@@ -183,17 +184,12 @@ final class LetterCheck {
         }
         int[] members = IntStream.range(0, present).toArray();
         return new WiringProblem(
-                peer,
-                degree,
-                PathAlgebra.ADDITIVE,
-                overlay,
-                costs,
-                members,
-                null,
-                null,
-                current,
-                random.nextLong(),
-                observed);
+                        new Chooser(peer, degree, PathAlgebra.ADDITIVE),
+                        Surroundings.of(overlay, costs, members),
+                        current,
+                        random.nextLong(),
+                        memories[peer])
+                .with(observed);
     }
 
     private LinkFacts facts(int peer) {

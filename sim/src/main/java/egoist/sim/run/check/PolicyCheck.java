@@ -6,6 +6,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BriefProblems;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.LandmarkDistances;
@@ -13,6 +14,7 @@ import egoist.protocol.policy.LinkFacts;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Observations;
 import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.runtime.Decision;
@@ -105,14 +107,8 @@ public final class PolicyCheck {
     /** Returns the problem of a later decision, in which all members are candidates of equal weight. */
     private static WiringProblem later(WiringProblem problem, int decisions, Wiring current, Memory memory) {
         return new WiringProblem(
-                problem.self(),
-                problem.degree(),
-                problem.algebra(),
-                problem.overlay(),
-                problem.linkCosts(),
-                problem.members(),
-                null,
-                null,
+                new Chooser(problem.self(), problem.degree(), problem.algebra()),
+                Surroundings.of(problem.overlay(), problem.linkCosts(), problem.members()),
                 current,
                 problem.seed() + decisions,
                 memory);
@@ -127,12 +123,13 @@ public final class PolicyCheck {
                 .mapToObj(
                         peer -> new LinkFacts.Member(peer, peer, 0, peer == problem.self() ? 0 : LinkFacts.UNREPORTED))
                 .toArray(LinkFacts.Member[]::new);
-        Observations observed = Observations.of(Memory.NONE)
+        Observations observed = Observations.NONE
                 .withFacts(new LinkFacts(0, 0, new LinkFacts.Partner[0], members))
                 .withLandmarks(LandmarkDistances.NONE);
         try {
             Overlay noLinks = new Overlay(problem.overlay().peers(), 1);
-            policy.choose(later(problem.withCosts(noLinks, problem.linkCosts()), 3, Wiring.EMPTY, observed));
+            policy.choose(later(problem.withCosts(noLinks, problem.linkCosts()), 3, Wiring.EMPTY, Memory.NONE)
+                    .with(observed));
         } catch (InvalidProgramException e) {
             throw new InvalidProgramException("before any landmark or uptime is known, " + e.getMessage());
         }
@@ -233,7 +230,11 @@ public final class PolicyCheck {
     private static WiringProblem problem(int peer, int degree, Overlay overlay, int[] costs, Wiring current, int seed) {
         int[] members = IntStream.range(0, costs.length).toArray();
         return new WiringProblem(
-                peer, degree, PathAlgebra.ADDITIVE, overlay, costs, members, null, null, current, seed);
+                new Chooser(peer, degree, PathAlgebra.ADDITIVE),
+                Surroundings.of(overlay, costs, members),
+                current,
+                seed,
+                Memory.NONE);
     }
 
     private static void link(Overlay overlay, int peer, Wiring wiring, int[] costs) {
@@ -309,6 +310,10 @@ public final class PolicyCheck {
         PathAlgebra algebra = random.nextBoolean() ? PathAlgebra.ADDITIVE : PathAlgebra.BOTTLENECK;
         int degree = policy.degree(1 + random.nextInt(6), members.length);
         return new WiringProblem(
-                self, degree, algebra, overlay, costs, members, null, null, Wiring.EMPTY, random.nextLong());
+                new Chooser(self, degree, algebra),
+                Surroundings.of(overlay, costs, members),
+                Wiring.EMPTY,
+                random.nextLong(),
+                Memory.NONE);
     }
 }

@@ -7,11 +7,14 @@ import egoist.program.CheckedPolicy;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
 import egoist.protocol.policy.Deliveries;
 import egoist.protocol.policy.Discovery;
 import egoist.protocol.policy.KClosest;
+import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -116,7 +119,11 @@ class PolicyTwinsTest {
             }
         }
         return new WiringProblem(
-                0, DEGREE, PathAlgebra.ADDITIVE, overlay, costs, members, null, null, Wiring.of(current), seed);
+                new Chooser(0, DEGREE, PathAlgebra.ADDITIVE),
+                Surroundings.of(overlay, costs, members),
+                Wiring.of(current),
+                seed,
+                Memory.NONE);
     }
 
     @Tag("experiment")

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Chooser;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Surroundings;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringProblem;
 import egoist.sim.input.DataException;
@@ -52,16 +55,11 @@ class FixedWiringsTest {
             int[] costs = {1, 1, 1};
             costs[self] = PathAlgebra.NO_LINK;
             WiringProblem problem = new WiringProblem(
-                    self,
-                    2,
-                    PathAlgebra.ADDITIVE,
-                    new Overlay(3, 1),
-                    costs,
-                    new int[] {0, 1, 2},
-                    null,
-                    null,
+                    new Chooser(self, 2, PathAlgebra.ADDITIVE),
+                    Surroundings.of(new Overlay(3, 1), costs, new int[] {0, 1, 2}),
                     Wiring.EMPTY,
-                    1);
+                    1,
+                    Memory.NONE);
             text.append(policy.choose(problem));
         }
         return text.toString();
