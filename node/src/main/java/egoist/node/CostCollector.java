@@ -80,7 +80,8 @@ final class CostCollector {
         Map.copyOf(asked).forEach((member, question) -> {
             if (System.nanoTime() - question.sinceNanos > TIMEOUT_NANOS) {
                 asked.remove(member);
-                if (question.attempt < MAX_ATTEMPTS && (transport.isDistant(member) || transport.hasPartialView())) {
+                if (question.attempt < MAX_ATTEMPTS
+                        && (transport.isDistant(member) || !transport.view().pingsAll())) {
                     ask(member, question.attempt + 1);
                 }
             }
@@ -104,7 +105,7 @@ final class CostCollector {
         costs.clear();
         // With a partial view, this node too must first measure its row.
         Arrays.stream(ids)
-                .filter(id -> id > 0 || (id == 0 && transport.hasPartialView()))
+                .filter(id -> id > 0 || (id == 0 && !transport.view().pingsAll()))
                 .forEach(next::add);
         endedNanos = System.nanoTime();
     }
@@ -125,7 +126,7 @@ final class CostCollector {
             Map<Integer, Integer> answered = costs.getOrDefault(transport.local(GlobalId.parse(from.id())), Map.of());
             Map<String, Long> row = new HashMap<>();
             for (Member to : present) {
-                long cost = from.self() && !transport.hasPartialView()
+                long cost = from.self() && transport.view().pingsAll()
                         ? to.cost()
                         : answered.getOrDefault(transport.local(GlobalId.parse(to.id())), -1);
                 if (cost >= 0 && !from.equals(to)) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class LatestLinks implements Supplier<LinkGraph> {
     private final Supplier<? extends @Nullable NodeSnapshot> snapshot;
     private final PathAlgebra algebra;
-    private final boolean partialView;
+    private final boolean hasAllLinks;
     private @Nullable NodeSnapshot source;
     private LinkGraph graph = LinkGraph.EMPTY;
 
@@ -26,7 +26,7 @@ final class LatestLinks implements Supplier<LinkGraph> {
      * @param snapshot supplies the node's latest snapshot, or null before the first one
      */
     LatestLinks(Supplier<? extends @Nullable NodeSnapshot> snapshot, PeerRecipe recipe) {
-        this.partialView = recipe.hasPartialView();
+        this.hasAllLinks = recipe.view().floodsLinks();
         this.snapshot = snapshot;
         this.algebra = Metrics.widerIsBetter(recipe.metric()) ? PathAlgebra.BOTTLENECK : PathAlgebra.ADDITIVE;
     }
@@ -38,9 +38,9 @@ final class LatestLinks implements Supplier<LinkGraph> {
         if (now != null && now != source) {
             source = now;
             // Routes must not depend on whether somebody watches the map.
-            graph = partialView
-                    ? LinkGraph.withoutLinks(now.members())
-                    : LinkGraph.of(algebra, now.members(), now.database(), now.links());
+            graph = hasAllLinks
+                    ? LinkGraph.of(algebra, now.members(), now.database(), now.links())
+                    : LinkGraph.withoutLinks(now.members());
         }
         return graph;
     }

@@ -106,7 +106,7 @@ public final class Node implements NodeView, AutoCloseable {
      * @throws IllegalArgumentException if there are any, and the node has a partial view
      */
     public void follow(LinkRules about) {
-        if (hasPartialView() && !about.isEmpty()) {
+        if (!floodsLinks() && !about.isEmpty()) {
             throw new IllegalArgumentException(PartialViewSettings.NO_LINK_RULES);
         }
         parts.rules.follow(about);
@@ -385,16 +385,20 @@ public final class Node implements NodeView, AutoCloseable {
         return settings.peer().hasPartialView();
     }
 
+    private boolean floodsLinks() {
+        return settings.peer().view().floodsLinks();
+    }
+
     @Override
     public void fetchLinks() {
-        if (hasPartialView()) {
+        if (!floodsLinks()) {
             parts.snapshots.fetchLinks(parts.driver);
         }
     }
 
     @Override
     public boolean knowsAllLinks() {
-        return !hasPartialView() || parts.snapshots.now(parts.driver).hasAllLinks();
+        return floodsLinks() || parts.snapshots.now(parts.driver).hasAllLinks();
     }
 
     @Override
@@ -446,7 +450,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public CompletableFuture<RouteTestResult> testRoutes(String member, RouteTestPlan plan) throws IOException {
-        if (hasPartialView() && Forward.OVERLAY.equals(plan.via())) {
+        if (!floodsLinks() && Forward.OVERLAY.equals(plan.via())) {
             throw new IOException(PartialViewSettings.NO_ROUTES_OVER_LINKS);
         }
         return parts.streams.test(GlobalId.parse(member), plan);

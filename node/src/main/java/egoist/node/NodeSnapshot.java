@@ -83,7 +83,8 @@ record NodeSnapshot(
             IntPredicate excluded,
             Readiness readiness,
             long nowMicros) {
-        PeerStatus status = peer.fullView().map(NodePeer.FullView::statusWithDisputed).orElseGet(peer::status);
+        PeerStatus status =
+                peer.fullView().map(NodePeer.FullView::statusWithDisputed).orElseGet(peer::status);
         return new NodeSnapshot(
                 status,
                 members(peer, status, transport, settings),
@@ -163,7 +164,8 @@ record NodeSnapshot(
         // A measurement between nodes that cannot connect describes a route that links and streams cannot use.
         boolean connects = reach == Member.Reach.DIRECT || reach == Member.Reach.CALLS_BACK;
         // With a partial view, no further ping would replace the last round trip to a member that is gone.
-        boolean measured = connects && (state == Member.State.ALIVE || !transport.hasPartialView());
+        boolean measured =
+                connects && (state == Member.State.ALIVE || transport.view().pingsAll());
         return new Member(
                 transport.text(id),
                 card == null ? "" : card.name(),

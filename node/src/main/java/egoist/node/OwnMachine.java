@@ -14,6 +14,7 @@ import egoist.protocol.NodePeer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.StateMachine;
+import egoist.protocol.ViewKind;
 import egoist.protocol.forwarding.dissemination.Packet;
 import egoist.protocol.fullview.Peer;
 import egoist.protocol.members.PartialNodePeer;
@@ -172,7 +173,8 @@ final class OwnMachine {
             public void received(int from, Packet packet) {
                 DeliveryScores scores = policy.scores;
                 if (scores != null
-                        && transport.hasPartialView()) { // that peer keeps the arrivals itself, as in a simulation
+                        && transport.view()
+                                == ViewKind.PARTIAL) { // that peer keeps the arrivals itself, as in a simulation
                     ArrivalLog.messageIn(packet, 0)
                             .ifPresent(
                                     message -> peerThread.execute(() -> withPeer(own -> own.delivered(from, message))));
@@ -202,7 +204,7 @@ final class OwnMachine {
     }
 
     private WiringProblem withDeliveries(WiringProblem problem, @Nullable DeliveryScores scores) {
-        return scores == null || peer == null || transport.hasPartialView()
+        return scores == null || peer == null || transport.view() == ViewKind.PARTIAL
                 ? problem
                 : scores.addTo(problem, peer.neighbourSet(neighbour -> true).ids());
     }

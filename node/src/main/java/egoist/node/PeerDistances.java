@@ -43,7 +43,7 @@ final class PeerDistances implements Distances {
     @Override
     public long roundTripMicros(GlobalId member) {
         int local = transport.local(member);
-        if (local > 0 && transport.hasPartialView()) {
+        if (local > 0 && !transport.view().pingsAll()) {
             transport.refreshRoundTrip(local);
         }
         return local < 0 ? -1 : transport.roundTripMicros(local);

@@ -107,7 +107,7 @@ final class SnapshotKeeper {
         NodeSnapshot before = latest;
         latest = now;
         transport.forgetSighted(now.members());
-        if (transport.hasPartialView()) { // a policy that ignores delays would leave each link at its first cost
+        if (!transport.view().pingsAll()) { // a policy that ignores delays would leave each link at its first cost
             machine.withPeer(peer -> Arrays.stream(peer.floodTargets()).forEach(transport::refreshRoundTrip));
         }
         transport.losses().leaving(now.leaving());
@@ -129,7 +129,7 @@ final class SnapshotKeeper {
         if (now.isLeaving()) {
             return now.alive();
         }
-        if (transport.hasPartialView()) {
+        if (!transport.view().floodsLinks()) {
             return now.links().isEmpty() ? Set.of() : now.alive();
         }
         return now.withPath();

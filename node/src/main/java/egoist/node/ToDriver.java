@@ -55,7 +55,7 @@ final class ToDriver implements PeerInput {
         } else if (made != null
                 && message instanceof RttVectorRequest request
                 && network != null
-                && network.hasPartialView()) {
+                && !network.view().pingsAll()) {
             network.measureDelays(request.targets(), delays -> made.run(() -> network.send(from, delays)));
         } else if (made != null) {
             made.message(from, message);

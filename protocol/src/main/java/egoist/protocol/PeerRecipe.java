@@ -1,5 +1,6 @@
 package egoist.protocol;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metrics;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.RefusalException;
@@ -63,6 +64,16 @@ public record PeerRecipe(
     /** Returns whether the peer knows only a sample of the other members' links ({@code view: partial}). */
     public boolean hasPartialView() {
         return "partial".equals(protocol.get("view"));
+    }
+
+    /**
+     * Returns how a node with this recipe's view behaves.
+     *
+     * @hidden
+     */
+    @Internal
+    public ViewKind view() {
+        return ViewKind.of(hasPartialView());
     }
 
     /**

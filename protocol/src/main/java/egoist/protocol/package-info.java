@@ -12,7 +12,7 @@
  *       which is filled from {@code Counters}.
  *   <li>A driver implements {@code Environment} and its parts {@code PeerListener}, {@code DriverFacts} and
  *       {@code PingShortcuts}, with the help of {@code BasicEnvironment} or {@code ForwardingEnvironment}.
- *   <li>Configuration: {@code PeerConfig}, {@code ProtocolKeys}, {@code PeerRecipe}, {@code PartialViewNeeds}, {@code RingOrder} and
+ *   <li>Configuration: {@code PeerConfig}, {@code ProtocolKeys}, {@code PeerRecipe}, {@code ViewKind}, {@code PartialViewNeeds}, {@code RingOrder} and
  *       {@code LinkBias}.
  *   <li>{@code Bootstrap} is the server from which new peers get a list of members.
  *   <li>{@code ForeseenPings} lets the simulator skip predictable pings, and {@code LocalHealth} lengthens the timeouts

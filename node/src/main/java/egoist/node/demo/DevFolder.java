@@ -11,6 +11,7 @@ import egoist.node.config.NodeFormat;
 import egoist.node.fleet.KeyFiles;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.Identity;
+import egoist.protocol.ViewKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -146,17 +147,17 @@ public record DevFolder(Path path) {
 
     /** Returns the configuration of the first node. It leaves the policy and k to deployments, and ignores the environment. */
     public NodeConfig config() {
-        return config(false);
+        return config(ViewKind.FULL);
     }
 
-    NodeConfig config(boolean partialView) {
+    NodeConfig config(ViewKind view) {
         KeyFiles files = new KeyFiles(authority(), "ca");
         List<GivenSetting> given = new ArrayList<>();
         Map.of(
                         "name",
                         FIRST_NODE,
                         NodeFormat.VIEW,
-                        partialView ? "partial" : "full",
+                        view.toString(),
                         "overlay.name",
                         OVERLAY,
                         "api.listen",

@@ -77,7 +77,7 @@ public final class DevNodes implements AutoCloseable {
         this.authority = CertificateAuthority.create(DevFolder.OVERLAY, CertificateAuthority.DEFAULT_VALIDITY);
         this.first = issue(DevFolder.FIRST_NODE);
         folder.storeKeys(authority, first);
-        this.config = folder.config(recipe.hasPartialView());
+        this.config = folder.config(recipe.view());
         this.bootstrap = Node.start(settings(issue("bootstrap"), 0).withRole(NodeSettings.Role.BOOTSTRAP));
         delays.meet(bootstrap.endpoint());
     }

@@ -397,11 +397,11 @@ public final class Examination {
             String text = refusal.path("address").asString() + ": "
                     + refusal.path("text").asString();
             if (status.has("notReady") && refusal.path("reason").asString().endsWith("view")) {
-                String other = config.recipe().hasPartialView() ? "full" : "partial";
                 found(
                         Verdict.FAILED,
                         "refused",
-                        text + ". Set 'protocol.view: " + other + "' here, and restart the node");
+                        text + ". Set 'protocol.view: " + config.recipe().view().other()
+                                + "' here, and restart the node");
             } else {
                 found(Verdict.NOTE, "refused", text);
             }

@@ -83,8 +83,8 @@ public final class DeployedConfig {
         if (deployment == null) {
             return config;
         }
-        boolean policy =
-                follows(config, "policy") && !(config.recipe().hasPartialView() && needsFullView(deployment.links()));
+        boolean policy = follows(config, "policy")
+                && (config.recipe().view().floodsLinks() || !needsFullView(deployment.links()));
         boolean degree = follows(config, "k");
         NodeConfig deployed = read(deployment, policy, config.recipe());
         NodeConfig result = config.withLinks(policy ? deployed : config, degree ? deployed : config);
@@ -126,7 +126,7 @@ public final class DeployedConfig {
         }
         List<GivenSetting> given = new ArrayList<>(List.of(
                 GivenSetting.flag(deployment.name(), "metric", own.metric()),
-                GivenSetting.flag(deployment.name(), NodeFormat.VIEW, own.hasPartialView() ? "partial" : "full"),
+                GivenSetting.flag(deployment.name(), NodeFormat.VIEW, own.view().toString()),
                 GivenSetting.flag(deployment.name(), "k", String.valueOf(links.degree()))));
         if (withPolicy) {
             given.add(GivenSetting.flag(

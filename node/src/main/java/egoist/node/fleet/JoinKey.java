@@ -9,6 +9,7 @@ import egoist.node.identity.IssuedIdentity;
 import egoist.node.identity.JoinRequest;
 import egoist.node.identity.Ticket;
 import egoist.node.wire.Redemption;
+import egoist.protocol.ViewKind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -112,7 +113,7 @@ public final class JoinKey {
             case EXPIRED ->
                 "the token expired at " + ticket.expiry() + ", and this machine's clock says " + Instant.now();
             case WRONG_VIEW ->
-                "the overlay has switched to " + (answer.getPartialView() ? "partial" : "full")
+                "the overlay has switched to " + ViewKind.of(answer.getPartialView())
                         + " views since the token was made, so nothing has changed";
             default -> "the token was withdrawn, by the authority or by the use of a later token for " + ticket.name();
         };

@@ -81,7 +81,7 @@ public final class LinkSetup {
      * @throws UserError if this node is set to the other view
      */
     public void join(TokenLinks inviter) {
-        String view = inviter.hasPartialView() ? "partial" : "full";
+        String view = inviter.view().toString();
         if (!chosen(NodeFormat.VIEW).orElse(view).equals(view)) {
             throw new UserError(
                     "the token's overlay has " + view + " views, and its members refuse a node with another view:"

@@ -1,17 +1,17 @@
 package egoist.node.fleet;
 
-import egoist.node.config.LinkDefaults;
 import egoist.config.Origin;
 import egoist.config.Setting;
 import egoist.node.PartialViewSettings;
 import egoist.node.client.RunningNode;
+import egoist.node.config.LinkDefaults;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeFormat;
 import egoist.node.doctor.DegreeNotes;
 import egoist.node.identity.PolicyEntry;
 import egoist.program.NodePrograms;
 import egoist.protocol.PeerConfig;
-import egoist.protocol.PeerRecipe;
+import egoist.protocol.ViewKind;
 import egoist.protocol.metric.Metrics;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -113,14 +113,14 @@ public record TokenLinks(boolean bothWays, Map<String, String> values) {
     /** Returns the stated settings in the form in which they are compared and printed. */
     Map<String, String> canonical() {
         Map<String, String> canonical = stated();
-        canonical.put("policy", policy().canonical(hasPartialView()).yaml());
+        canonical.put("policy", policy().canonical(view()).yaml());
         return canonical;
     }
 
     /** Returns the policy, the metric and k in the words of {@code status}. The token must state its settings. */
     public String text() {
-        return policy().canonical(hasPartialView()).yaml() + " on " + values.getOrDefault("metric", "delay") + ", k "
-                + values.get("k") + (hasPartialView() ? ", with a partial view" : "");
+        return policy().canonical(view()).yaml() + " on " + values.getOrDefault("metric", "delay") + ", k "
+                + values.get("k") + (view() == ViewKind.PARTIAL ? ", with a partial view" : "");
     }
 
     /** Returns whether an item of {@code /v1/members} has this policy and k. A program is compared by its name. */
@@ -131,7 +131,7 @@ public record TokenLinks(boolean bothWays, Map<String, String> values) {
                         ? member.path("policy").asString("").equals(policy.name())
                         : member.path("policyEntry")
                                 .asString("")
-                                .equals(policy.canonical(hasPartialView()).yaml()));
+                                .equals(policy.canonical(view()).yaml()));
     }
 
     /**
@@ -142,12 +142,12 @@ public record TokenLinks(boolean bothWays, Map<String, String> values) {
         Map<String, String> accepted = stated();
         accepted.keySet().removeIf(key -> !accepts(key, values.getOrDefault(key, "")));
         String ofFullView = bothWays ? DegreeNotes.BOTH_WAYS_POLICY : LinkDefaults.ONE_WAY_POLICY;
-        accepted.putIfAbsent("policy", hasPartialView() ? PartialViewSettings.POLICY : ofFullView);
+        accepted.putIfAbsent("policy", view() == ViewKind.PARTIAL ? PartialViewSettings.POLICY : ofFullView);
         return accepted;
     }
 
-    boolean hasPartialView() {
-        return "partial".equals(values.get(NodeFormat.VIEW));
+    ViewKind view() {
+        return ViewKind.of("partial".equals(values.get(NodeFormat.VIEW)));
     }
 
     private boolean accepts(String key, String value) {

@@ -3,6 +3,7 @@ package egoist.node.identity;
 import egoist.program.CheckedPolicy;
 import egoist.program.NodePrograms;
 import egoist.protocol.PeerRecipe;
+import egoist.protocol.ViewKind;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.WiringPolicy;
@@ -63,7 +64,7 @@ public record PolicyEntry(String name, Map<String, Object> options) {
             }
         }
         PolicyEntry entry = new PolicyEntry(withoutFolder(recipe.policy()), options);
-        return own == null ? entry.canonical(recipe.hasPartialView()) : entry;
+        return own == null ? entry.canonical(recipe.view()) : entry;
     }
 
     /**
@@ -71,7 +72,7 @@ public record PolicyEntry(String name, Map<String, Object> options) {
      * options that repeat a built-in policy's defaults. If the policy models another system and a node adds ring links
      * to it, the result states that option. A partial view has no ring, and there the simulator has a node's default.
      */
-    public PolicyEntry canonical(boolean partialView) {
+    public PolicyEntry canonical(ViewKind view) {
         Registry<WiringPolicy> builtIn = BuiltInPolicies.registry();
         if (!builtIn.names().contains(name)) {
             return this;
@@ -83,7 +84,7 @@ public record PolicyEntry(String name, Map<String, Object> options) {
         }
         if (isPublished()
                 && PUBLISHED_POLICIES.get(name).create(Map.of()).connectivity() == WiringPolicy.Connectivity.RING) {
-            if (partialView) {
+            if (view == ViewKind.PARTIAL) {
                 stated.remove(EntryLimits.RING.name(), true);
             } else {
                 stated.putIfAbsent(EntryLimits.RING.name(), true);

@@ -102,7 +102,7 @@ record ConnectionDispatch(
                 renewals,
                 new HelloClocks(
                         base.context.clock(), base.context.settings().limits().clockSkew()),
-                base.context.hasPartialView());
+                base.context.view());
     }
 
     @Override

@@ -309,7 +309,7 @@ final class DialTargets {
     /** Thousands of nodes with partial views must not all dial each lost member, so each dials its own share. */
     private boolean isLeftToOthers(KnownNode node) {
         KnownNode self = directory.self();
-        int shares = self.hasPartialView() ? Math.max(1, lost.withPath() / DIALLERS_PER_MEMBER) : 1;
+        int shares = self.view().suitsThousands() ? Math.max(1, lost.withPath() / DIALLERS_PER_MEMBER) : 1;
         return Math.floorMod(self.id().low() ^ node.id().low(), shares) != 0;
     }
 

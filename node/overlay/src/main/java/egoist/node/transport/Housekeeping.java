@@ -83,7 +83,7 @@ final class Housekeeping {
         reach.poll();
         schedule.poll();
         base.outbound.retry();
-        if (context.hasPartialView() && !context.directory().self().roster()) {
+        if (context.view().gossips() && !context.directory().self().roster()) {
             base.udp.poll();
             base.comparison.poll();
         } else {

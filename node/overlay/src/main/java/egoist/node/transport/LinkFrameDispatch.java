@@ -122,7 +122,7 @@ record LinkFrameDispatch(
 
     @Override
     public boolean ofPartialView(LinkConnection from, LinkEnvelope frame) {
-        return base.context.hasPartialView()
+        return base.context.view().gossips()
                 && switch (frame.getBodyCase()) {
                     case VIEW ->
                         base.views.receive(

@@ -48,7 +48,7 @@ record MessageDispatch(
             views.send(to, ofView);
             return;
         }
-        if (message instanceof LinkOpen && context.hasPartialView()) {
+        if (message instanceof LinkOpen && context.view().gossips()) {
             frames.sendOnceConnected(to, message, () -> delivery.neighbourLost(to));
             return;
         }

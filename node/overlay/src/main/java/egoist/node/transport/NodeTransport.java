@@ -37,6 +37,7 @@ import egoist.node.view.Member;
 import egoist.node.view.Refusal;
 import egoist.node.view.Rollout;
 import egoist.node.view.Seed;
+import egoist.protocol.ViewKind;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Ping;
 import egoist.protocol.message.RttVector;
@@ -193,8 +194,8 @@ public final class NodeTransport implements AutoCloseable {
         base.sightings.forgetListed(listed);
     }
 
-    public boolean hasPartialView() {
-        return context.hasPartialView();
+    public ViewKind view() {
+        return context.view();
     }
 
     /** Returns whether the peer may choose a node, or this one, by chance: it is a member, and is not behind a NAT. */

@@ -84,7 +84,7 @@ final class OwnReach implements ReachCheck.NodeState, RendezvousPeers.Members {
         if (hidden) {
             keepMappings();
         }
-        if (hidden && !context.hasPartialView()) { // among thousands, that would take too many dials
+        if (hidden && !context.view().suitsThousands()) {
             tryHiddenMembers();
         }
         startTrials();
@@ -117,7 +117,7 @@ final class OwnReach implements ReachCheck.NodeState, RendezvousPeers.Members {
         polls = (polls + 1) % MAPPING_SECONDS;
         for (int local = polls; local < context.directory().size(); local += MAPPING_SECONDS) {
             KnownNode node = context.directory().record(local);
-            boolean pings = !context.hasPartialView() || base.links.link(local) != null;
+            boolean pings = context.view().pingsAll() || base.links.link(local) != null;
             if (node != null && pings && isOpenMember(node) && base.pinger.answersDatagrams(local)) {
                 base.pinger.keepMapping(node);
             }

@@ -26,7 +26,7 @@ record ProbeDispatch(
     @Override
     public void probe(KnownNode from, InetSocketAddress at, ProbeRecord probe, long atNanos) {
         int local = base.context.directory().local(from.id());
-        if (local < 0 || from.hasPartialView() != base.context.hasPartialView()) {
+        if (local < 0 || from.view() != base.context.view()) {
             return;
         }
         base.outbound.alive(local);

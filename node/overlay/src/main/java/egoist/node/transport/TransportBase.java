@@ -101,7 +101,7 @@ final class TransportBase {
         RenewedRecords renewed = new RenewedRecords(links, clock);
         this.own = new OwnRecord(directory, context.verifier(), clock, reporter, context::endpointsNow, renewed::send);
         this.membership = new Membership(directory, context.verifier(), outbound::sendFrame);
-        Consumer<KnownNode> spread = context.hasPartialView() ? offers::offer : renewed::send;
+        Consumer<KnownNode> spread = context.view().gossips() ? offers::offer : renewed::send;
         directory.onRenewal(node -> renewed.passOn(node, spread));
         directory.onReplacement(sightings::renewed);
     }
@@ -150,7 +150,7 @@ final class TransportBase {
 
     /** With a partial view, all members ping one that may have failed, so their pings must not become dials. */
     private boolean isNotDialledForPings(int local) {
-        return isAbsent(local) || (context.hasPartialView() && !udp.isBlocked());
+        return isAbsent(local) || (context.view().suitsThousands() && !udp.isBlocked());
     }
 
     /** Returns whether this node is not known to be able to connect to a member. */

@@ -109,7 +109,7 @@ final class MissingRoutes {
                                 && relays.isEmpty()
                                 && repair.excluded().isEmpty()
                                 && (context.hops().reach().needsRelay(pinned.exit())
-                                        || context.settings().peer().hasPartialView())
+                                        || !context.settings().peer().view().floodsLinks())
                         ? "set relay: all on a reachable member"
                         : advice(repair);
                 List<String> ids = relays.stream().map(GlobalId::toString).toList();

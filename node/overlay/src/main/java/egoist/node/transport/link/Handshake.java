@@ -16,6 +16,7 @@ import egoist.node.wire.Hello;
 import egoist.node.wire.LinkEnvelope;
 import egoist.node.wire.NodeRecord;
 import egoist.node.wire.Reject;
+import egoist.protocol.ViewKind;
 import egoist.protocol.message.Limits;
 import java.io.IOException;
 import java.io.InputStream;
@@ -347,7 +348,7 @@ public final class Handshake {
             if (node.isTooOld()) {
                 throw new Refused(node);
             }
-            if (node.hasPartialView() != context.hasPartialView()) {
+            if (node.view() != context.view()) {
                 throw otherView(node);
             }
             clocks.met(hello, node, context.directory());
@@ -360,8 +361,9 @@ public final class Handshake {
     /** The text names both ends, because each of them shows it. */
     private Refused otherView(KnownNode other) {
         KnownNode self = context.directory().self();
-        String partial = (other.hasPartialView() ? other : self).name();
-        String full = (other.hasPartialView() ? self : other).name();
+        boolean isOtherPartial = other.view() == ViewKind.PARTIAL;
+        String partial = (isOtherPartial ? other : self).name();
+        String full = (isOtherPartial ? self : other).name();
         return new Refused(
                 Reject.Reason.VIEW,
                 partial + " has a partial view and " + full + " a full one; all members need the same protocol.view",

@@ -8,6 +8,7 @@ import egoist.node.transport.admission.RenewalExchange;
 import egoist.node.transport.frame.Frames;
 import egoist.node.transport.socket.Sockets;
 import egoist.node.wire.Redemption;
+import egoist.protocol.ViewKind;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
@@ -42,7 +43,7 @@ public final class JoinCall {
     }
 
     /** Answers the machine whose ticket has ended a handshake. */
-    public static void answer(SSLSocket socket, RenewalExchange renewals, HelloClocks clocks, boolean partialView)
+    public static void answer(SSLSocket socket, RenewalExchange renewals, HelloClocks clocks, ViewKind view)
             throws IOException {
         Redemption request = read(socket);
         try {
@@ -60,12 +61,12 @@ public final class JoinCall {
                                 .build());
                 return;
             }
-            if (request.hasPartialView() && request.getPartialView() != partialView) {
+            if (request.hasPartialView() && ViewKind.of(request.getPartialView()) != view) {
                 write(
                         socket,
                         Redemption.newBuilder()
                                 .setOutcome(Redemption.Outcome.WRONG_VIEW)
-                                .setPartialView(partialView)
+                                .setPartialView(view == ViewKind.PARTIAL)
                                 .build());
                 return;
             }

@@ -23,6 +23,7 @@ import egoist.node.transport.member.NodeRecords;
 import egoist.node.transport.member.ProbeKeys;
 import egoist.node.transport.member.StoredReach;
 import egoist.node.transport.socket.ProxyConnector;
+import egoist.protocol.ViewKind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -131,8 +132,8 @@ public record LinkContext(
         }
     }
 
-    public boolean hasPartialView() {
-        return settings.peer().hasPartialView();
+    public ViewKind view() {
+        return settings.peer().view();
     }
 
     /** Counts and reports a rejected input. The log limits repeated lines. */

@@ -9,6 +9,7 @@ import egoist.node.wire.DeploymentState;
 import egoist.node.wire.MessageProfile;
 import egoist.node.wire.NodeRecord;
 import egoist.node.wire.SignedRecord;
+import egoist.protocol.ViewKind;
 import egoist.protocol.forwarding.dissemination.Interest;
 import egoist.protocol.forwarding.dissemination.MemberProfile;
 import java.lang.module.ModuleDescriptor.Version;
@@ -173,8 +174,8 @@ public record KnownNode(
         return new Access.Confirmation(id.toString(), name, lists != null, lists == null ? List.of() : lists);
     }
 
-    public boolean hasPartialView() {
-        return stated.getPartialView();
+    public ViewKind view() {
+        return ViewKind.of(stated.getPartialView());
     }
 
     public boolean isHidden() {

@@ -204,7 +204,7 @@ public final class Pinger {
     public boolean mayLackOwnRecord(int to, KnownNode node) {
         Path path = path(to);
         boolean unconfirmed = path.answeredBy != node.issuedMicros() || path.knownBy != ownIssuedMicros();
-        return path.misses.get() > 0 || (unconfirmed && (!context.hasPartialView() || isNewcomer(to)));
+        return path.misses.get() > 0 || (unconfirmed && (context.view().pingsAll() || isNewcomer(to)));
     }
 
     private boolean isNewcomer(int to) {

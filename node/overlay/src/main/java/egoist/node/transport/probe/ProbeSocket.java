@@ -329,7 +329,7 @@ public final class ProbeSocket implements AutoCloseable {
         if (bytes[3] == TO_EXIT || bytes[3] == TO_ENTRY) {
             return Objects.requireNonNull(receiver).flow(at, bytes[3], bytes, length);
         }
-        if (bytes[3] == VIEW && context.hasPartialView()) {
+        if (bytes[3] == VIEW && context.view().gossips()) {
             return Objects.requireNonNull(receiver).view(at, bytes, length, nowNanos);
         }
         if (bytes[3] == ProbeRecord.INTRODUCTION) {
