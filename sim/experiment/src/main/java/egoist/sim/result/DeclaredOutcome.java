@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The declaration of one built-in quantity that the simulator reports, as read from the resource {@code outcomes.txt}.
+ * The declaration of one built-in quantity that the simulator reports, from {@link StandardResults} or the resource
+ * {@code outcomes.txt}.
  * It gives the quantity's title and unit, and says whether higher or lower values are better.
  *
  * @param source what produces the quantity, such as {@code churn} or an application
@@ -48,7 +49,7 @@ public record DeclaredOutcome(
     }
 
     private static List<DeclaredOutcome> read() {
-        List<DeclaredOutcome> all = new ArrayList<>();
+        List<DeclaredOutcome> all = new ArrayList<>(StandardResults.outcomes());
         try (InputStream in = Objects.requireNonNull(DeclaredOutcome.class.getResourceAsStream("outcomes.txt"))) {
             String source = "";
             for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8)

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * Looks up the title and the unit of each built-in quantity by which simulations can be compared, and whether higher or
  * lower values are better. Examples of these quantities are the path cost and the delivery time of messages. The
- * declarations come from the resource {@code outcomes.txt}.
+ * declarations come from {@link StandardResults} and the resource {@code outcomes.txt}.
  */
 public final class Outcomes {
     private static final String METRIC = "metric";
