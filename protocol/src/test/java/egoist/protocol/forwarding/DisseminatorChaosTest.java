@@ -77,7 +77,7 @@ class DisseminatorChaosTest {
         for (int seed = FIRST_SEED; seed < endSeed(2, 120); seed++) {
             DisseminationWorld world = new DisseminationWorld(8, rule(seed), DisseminationLimits.DEFAULT, seed);
             int liar = 7;
-            long incarnation = world.now;
+            long incarnation = world.now();
             world.members[liar].withholds = true;
             world.loss = 0.1;
             world.dropped = packet -> {

@@ -6,6 +6,7 @@ import egoist.protocol.Environment;
 import egoist.protocol.MessageText;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.Timer;
+import egoist.protocol.VirtualClock;
 import egoist.protocol.message.Chirp;
 import egoist.protocol.message.Message;
 import egoist.protocol.overlay.Wiring;
@@ -17,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
@@ -28,21 +28,14 @@ import org.jspecify.annotations.Nullable;
  * links. It is simple and slow, and keeps the peer's tests independent of the simulator.
  */
 public final class TinyWorld {
-    private record Event(long micros, long sequence, Runnable action) implements Comparable<Event> {
-        @Override
-        public int compareTo(Event other) {
-            int byTime = Long.compare(micros, other.micros);
-            return byTime != 0 ? byTime : Long.compare(sequence, other.sequence);
-        }
-    }
 
-    private record Change(WiringPolicy policy, long sequence) {}
+    private record Change(WiringPolicy policy, long number) {}
 
     static final long SECOND = 1_000_000;
     private static final long DECISION_MICROS = 20_000;
     private static final long ROSTER_MICROS = 30_000;
 
-    private final PriorityQueue<Event> queue = new PriorityQueue<>();
+    private final VirtualClock clock = new VirtualClock(1);
     private final SplittableRandom random;
     private final PeerConfig config;
     private final double[] x;
@@ -57,8 +50,7 @@ public final class TinyWorld {
     private final List<String> log = new ArrayList<>();
     private final long[] sentByKind = new long[Message.Kind.values().length];
 
-    private long now = 1;
-    private long sequence;
+    private long changesMade;
     private double loss;
     private BiPredicate<Integer, Integer> cut = (from, to) -> false;
     private boolean rosterUp = true;
@@ -92,20 +84,20 @@ public final class TinyWorld {
 
         @Override
         public long nowMicros() {
-            return now;
+            return clock.now();
         }
 
         @Override
         public void send(int to, Message message) {
             sentByKind[message.kind().ordinal()]++;
             if (logging) {
-                log.add(now + " " + id + " -> " + to + " " + MessageText.of(message));
+                log.add(clock.now() + " " + id + " -> " + to + " " + MessageText.of(message));
             }
             if (random.nextDouble() < loss || (id >= 0 && to >= 0 && cut.test(id, to))) {
                 return;
             }
             boolean roster = id == Bootstrap.ID || to == Bootstrap.ID;
-            at(to, now + (roster ? ROSTER_MICROS : delayMicros(id, to)), () -> deliver(id, to, message));
+            at(to, clock.now() + (roster ? ROSTER_MICROS : delayMicros(id, to)), () -> deliver(id, to, message));
         }
 
         @Override
@@ -113,7 +105,7 @@ public final class TinyWorld {
             if (delayMicros < 0) {
                 throw new AssertionError(timer + " in " + delayMicros);
             }
-            at(id, now + delayMicros, () -> {
+            at(id, clock.now() + delayMicros, () -> {
                 if (alive()) {
                     if (id == Bootstrap.ID) {
                         bootstrap.expire(timer);
@@ -130,7 +122,7 @@ public final class TinyWorld {
             Peer asking = peers[id];
             Change asked = changes.get(asking);
             Wiring answer = (asked == null ? config.policy() : asked.policy).choose(problem);
-            at(id, now + DECISION_MICROS, () -> {
+            at(id, clock.now() + DECISION_MICROS, () -> {
                 if (alive() && Objects.equals(asked, changes.get(asking))) {
                     peers[id].adopt(answer);
                 }
@@ -144,7 +136,7 @@ public final class TinyWorld {
     }
 
     void at(long micros, Runnable action) {
-        queue.add(new Event(micros, sequence++, action));
+        clock.at(micros, action);
     }
 
     /** Schedules an input of a peer, which waits while that peer is paused. */
@@ -160,11 +152,11 @@ public final class TinyWorld {
 
     /** Suspends a peer's process. */
     public void pause(int id, int seconds) {
-        pausedUntil[id] = now + seconds * SECOND;
+        pausedUntil[id] = clock.now() + seconds * SECOND;
     }
 
     public boolean paused(int id) {
-        return id >= 0 && id < peers.length && now < pausedUntil[id];
+        return id >= 0 && id < peers.length && clock.now() < pausedUntil[id];
     }
 
     private void deliver(int from, int to, Message message) {
@@ -220,7 +212,7 @@ public final class TinyWorld {
     }
 
     long now() {
-        return now;
+        return clock.now();
     }
 
     public Peer peer(int id) {
@@ -242,7 +234,7 @@ public final class TinyWorld {
     }
 
     void changePolicy(int id, WiringPolicy policy, int degree) {
-        changes.put(peers[id], new Change(policy, sequence++));
+        changes.put(peers[id], new Change(policy, changesMade++));
         peers[id].changePolicy(policy, degree);
     }
 
@@ -275,13 +267,7 @@ public final class TinyWorld {
 
     /** Lets {@code seconds} pass. */
     public void run(double seconds) {
-        long until = now + (long) (seconds * SECOND);
-        while (!queue.isEmpty() && queue.peek().micros <= until) {
-            Event event = queue.poll();
-            now = event.micros;
-            event.action.run();
-        }
-        now = until;
+        clock.run((long) (seconds * SECOND));
     }
 
     /** Returns the ids of the peers that are online. */

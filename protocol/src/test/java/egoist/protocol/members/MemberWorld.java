@@ -1,13 +1,13 @@
 package egoist.protocol.members;
 
-import egoist.protocol.BasicEnvironment;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.BasicEnvironment;
 import egoist.protocol.Bootstrap;
-import egoist.protocol.Environment;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.Timer;
+import egoist.protocol.VirtualClock;
 import egoist.protocol.message.LinkClose;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Ping;
@@ -22,7 +22,6 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.IntBinaryOperator;
 import java.util.function.IntPredicate;
@@ -54,13 +53,6 @@ final class MemberWorld {
         void sent(int from, int to, Message message);
     }
 
-    private record Event(long micros, long order, Runnable action) implements Comparable<Event> {
-        @Override
-        public int compareTo(Event other) {
-            return micros != other.micros ? Long.compare(micros, other.micros) : Long.compare(order, other.order);
-        }
-    }
-
     private static final class Connection {
         private long readyMicros;
         private long usedMicros;
@@ -86,12 +78,10 @@ final class MemberWorld {
 
     long dials;
     private PeerConfig config;
-    private final PriorityQueue<Event> queue = new PriorityQueue<>();
+    private final VirtualClock clock = new VirtualClock(START_MICROS);
     private final @Nullable Host[] running;
     private final long[] keys;
     private final long[] pausedUntil;
-    private long now = START_MICROS;
-    private long events;
 
     MemberWorld(int ids, long seed, PeerRecipe recipe) {
         this.random = new SplitMix64(seed);
@@ -143,11 +133,11 @@ final class MemberWorld {
 
     /** Freezes a member. Its timers wait, and what is sent to it meanwhile is lost. */
     void pause(int id, long seconds) {
-        pausedUntil[id] = now + seconds * SECOND;
+        pausedUntil[id] = clock.now() + seconds * SECOND;
     }
 
     boolean isPaused(int id) {
-        return now < pausedUntil[id];
+        return clock.now() < pausedUntil[id];
     }
 
     boolean drops(int from, int to) {
@@ -174,7 +164,7 @@ final class MemberWorld {
                 (-StrictMath.log(1 - random.nextDouble()) * (present ? sessionSeconds : absenceSeconds) * SECOND);
         // An absence outlasts the draining.
         long micros = wait + (present ? 0 : 4 * SECOND);
-        if (now + micros < untilMicros) {
+        if (clock.now() + micros < untilMicros) {
             after(micros, () -> {
                 if (!present) {
                     join(id);
@@ -189,7 +179,7 @@ final class MemberWorld {
     }
 
     long now() {
-        return now;
+        return clock.now();
     }
 
     long key(int id) {
@@ -232,17 +222,11 @@ final class MemberWorld {
     }
 
     void after(long micros, Runnable action) {
-        queue.add(new Event(now + micros, events++, action));
+        clock.after(micros, action);
     }
 
     MemberWorld run(long seconds) {
-        long end = now + seconds * SECOND;
-        while (!queue.isEmpty() && queue.element().micros <= end) {
-            Event event = queue.remove();
-            now = event.micros;
-            event.action.run();
-        }
-        now = end;
+        clock.run(seconds * SECOND);
         return this;
     }
 
@@ -320,7 +304,7 @@ final class MemberWorld {
         private void later(long micros, Runnable input) {
             after(micros, () -> {
                 if (isPaused(id)) {
-                    later(pausedUntil[id] - now, input);
+                    later(pausedUntil[id] - clock.now(), input);
                 } else if (runs()) {
                     input.run();
                 }
@@ -354,19 +338,21 @@ final class MemberWorld {
         private void sendDatagram(int to, Message message) {
             Host far = running[to];
             if (hidden.test(id)) {
-                mappedMicros.put(to, now);
+                mappedMicros.put(to, clock.now());
             }
             if (far == null || drops(id, to) || (loss > 0 && random.nextDouble() < loss)) {
                 return;
             }
-            if (!hidden.test(to) || now - far.mappedMicros.getOrDefault(id, 0L) < IDLE_MICROS || open(far) != null) {
+            if (!hidden.test(to)
+                    || clock.now() - far.mappedMicros.getOrDefault(id, 0L) < IDLE_MICROS
+                    || open(far) != null) {
                 far.later(delay.applyAsInt(id, to), () -> far.peer.receive(id, message));
             }
         }
 
         private @Nullable Connection open(@Nullable Host far) {
             Connection connection = connections.get(far);
-            return connection != null && now - connection.usedMicros < IDLE_MICROS ? connection : null;
+            return connection != null && clock.now() - connection.usedMicros < IDLE_MICROS ? connection : null;
         }
 
         private void sendFrame(int to, Message message) {
@@ -386,13 +372,13 @@ final class MemberWorld {
             if (connection == null) {
                 dials++;
                 connection = new Connection();
-                connection.readyMicros = now + 4L * oneWay + handshakeMicros;
-                connections.values().removeIf(old -> now - old.usedMicros >= IDLE_MICROS);
+                connection.readyMicros = clock.now() + 4L * oneWay + handshakeMicros;
+                connections.values().removeIf(old -> clock.now() - old.usedMicros >= IDLE_MICROS);
                 connections.put(far, connection);
                 far.connections.put(this, connection);
             }
-            connection.usedMicros = Math.max(now, connection.readyMicros);
-            far.later(connection.usedMicros - now + oneWay, () -> far.peer.receive(id, message));
+            connection.usedMicros = Math.max(clock.now(), connection.readyMicros);
+            far.later(connection.usedMicros - clock.now() + oneWay, () -> far.peer.receive(id, message));
         }
 
         @Override
@@ -447,7 +433,7 @@ final class MemberWorld {
 
         @Override
         public long nowMicros() {
-            return now;
+            return clock.now();
         }
 
         @Override

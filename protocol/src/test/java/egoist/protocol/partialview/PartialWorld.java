@@ -1,13 +1,13 @@
 package egoist.protocol.partialview;
 
-import egoist.protocol.BasicEnvironment;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.BasicEnvironment;
 import egoist.protocol.Bootstrap;
-import egoist.protocol.Environment;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.StateMachine;
 import egoist.protocol.Timer;
+import egoist.protocol.VirtualClock;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.MessageCodec;
 import egoist.protocol.metric.DelayMetric;
@@ -24,7 +24,6 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
@@ -41,13 +40,6 @@ final class PartialWorld {
     static final long SECOND = 1_000_000;
     /** Bounded best response with the lowest budget that a scenario may set at k = 4, which leaves nothing for searches. */
     static final String LOWEST_BUDGET = "bounded-best-response 0.57";
-
-    private record Event(long micros, long order, Runnable action) implements Comparable<Event> {
-        @Override
-        public int compareTo(Event other) {
-            return micros != other.micros ? Long.compare(micros, other.micros) : Long.compare(order, other.order);
-        }
-    }
 
     final SplitMix64 random;
     /** The bytes sent, by kind. */
@@ -67,14 +59,12 @@ final class PartialWorld {
 
     int largestMessage;
 
-    private final PriorityQueue<Event> queue = new PriorityQueue<>();
+    private final VirtualClock clock = new VirtualClock(0);
     private final Map<Integer, StateMachine> running = new HashMap<>();
     private final Workspace workspace = new Workspace();
     private final IntFunction<PeerConfig> configs;
     private final double[] x;
     private final double[] y;
-    private long now;
-    private long events;
 
     PartialWorld(int peers, long seed, IntFunction<PeerConfig> configs) {
         this.random = new SplitMix64(seed);
@@ -144,17 +134,11 @@ final class PartialWorld {
     }
 
     void after(long micros, Runnable action) {
-        queue.add(new Event(now + micros, events++, action));
+        clock.after(micros, action);
     }
 
     PartialWorld run(long seconds) {
-        long end = now + seconds * SECOND;
-        while (!queue.isEmpty() && queue.element().micros <= end) {
-            Event event = queue.remove();
-            now = event.micros;
-            event.action.run();
-        }
-        now = end;
+        clock.run(seconds * SECOND);
         return this;
     }
 
@@ -164,7 +148,7 @@ final class PartialWorld {
             int[] present = present();
             if (present.length > 0) {
                 int source = present[random.nextInt(present.length)];
-                flood(events, source, source, new boolean[x.length]);
+                flood(clock.created(), source, source, new boolean[x.length]);
             }
             floodEvery(micros);
         });
@@ -236,7 +220,7 @@ final class PartialWorld {
 
         @Override
         public long nowMicros() {
-            return (long) (now * rate);
+            return (long) (clock.now() * rate);
         }
 
         @Override

@@ -3,6 +3,7 @@ package egoist.protocol.forwarding.dissemination;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.VirtualClock;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.forwarding.Topology;
@@ -15,7 +16,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -49,24 +49,16 @@ public final class DisseminationWorld {
     /** The greatest random extra delay, which reorders packets; some are then also duplicated. */
     public long jitterMicros;
 
-    public long now = 1_000 * SECOND;
     long packets;
 
     private final ForwardingRule rule;
     private final DisseminationLimits limits;
     private final List<TreeSet<Integer>> links = new ArrayList<>();
     private final double[][] places;
-    private final PriorityQueue<Event> events = new PriorityQueue<>();
-    private long order;
+    private final VirtualClock clock = new VirtualClock(1_000 * SECOND);
+    private long versions;
 
     record StreamId(int source, long incarnation) {}
-
-    private record Event(long micros, long order, Runnable action) implements Comparable<Event> {
-        @Override
-        public int compareTo(Event other) {
-            return micros != other.micros ? Long.compare(micros, other.micros) : Long.compare(order, other.order);
-        }
-    }
 
     /** What one peer was given of one stream. */
     static final class Account {
@@ -93,21 +85,19 @@ public final class DisseminationWorld {
     }
 
     public void at(long delayMicros, Runnable action) {
-        events.add(new Event(now + delayMicros, order++, action));
+        clock.after(delayMicros, action);
     }
 
     public void run(long micros) {
-        long end = now + micros;
-        while (!events.isEmpty() && events.peek().micros() <= end) {
-            Event event = events.remove();
-            now = event.micros();
-            event.action().run();
-        }
-        now = end;
+        clock.run(micros);
+    }
+
+    public long now() {
+        return clock.now();
     }
 
     public boolean idle() {
-        return events.isEmpty();
+        return clock.isIdle();
     }
 
     int delay(int from, int to) {
@@ -152,7 +142,7 @@ public final class DisseminationWorld {
         Profiles profiles =
                 new Profiles(Arrays.stream(members).map(Member::profile).toList());
         Topology topology = profiles.addTo(Topology.of(overlay));
-        long version = ++order;
+        long version = ++versions;
         for (Member member : members) {
             NeighbourSet set = NeighbourSet.of(member.id, topology.neighbours(member.id), topology.costs(member.id));
             at(random.nextLong(withinMicros + 1), () -> {
@@ -191,7 +181,7 @@ public final class DisseminationWorld {
                 .addAll(names);
         List<Long> times =
                 published.computeIfAbsent(new StreamId(source, batch.incarnation()), id -> new ArrayList<>());
-        IntStream.range(0, count).forEach(i -> times.add(now));
+        IntStream.range(0, count).forEach(i -> times.add(clock.now()));
         member.disseminator.publish(batch, contents(batch));
         return true;
     }
@@ -242,7 +232,7 @@ public final class DisseminationWorld {
     /** One incarnation of a peer. */
     public final class Member implements DisseminationEnvironment {
         final int id;
-        final long startedMicros = now;
+        final long startedMicros = clock.now();
         public final Disseminator disseminator;
         final Map<StreamId, Account> accounts = new HashMap<>();
         /** Whether its driver reports each chunk that it sends as certain to arrive. */
@@ -263,7 +253,7 @@ public final class DisseminationWorld {
 
         public boolean relays = true;
         /** The time since which it has had each of its filters: a topic, or a prefix followed by #. */
-        private final Map<String, Long> filters = new HashMap<>(Map.of("#", now));
+        private final Map<String, Long> filters = new HashMap<>(Map.of("#", clock.now()));
 
         private Profiles profiles = Profiles.UNKNOWN;
 
@@ -282,13 +272,13 @@ public final class DisseminationWorld {
 
         Member(int id) {
             this.id = id;
-            this.disseminator = new Disseminator(id, now, nowMicros(), rule, limits, this, random.nextLong());
+            this.disseminator = new Disseminator(id, clock.now(), nowMicros(), rule, limits, this, random.nextLong());
         }
 
         /** Replaces its filters. The other peers learn of that when the world is next rewired. */
         void subscribe(String... next) {
             filters.keySet().retainAll(List.of(next));
-            Arrays.stream(next).forEach(filter -> filters.putIfAbsent(filter, now));
+            Arrays.stream(next).forEach(filter -> filters.putIfAbsent(filter, clock.now()));
             disseminator.setInterest(profile().interest());
         }
 
@@ -320,7 +310,7 @@ public final class DisseminationWorld {
 
         @Override
         public long nowMicros() {
-            return now - sleptMicros;
+            return clock.now() - sleptMicros;
         }
 
         @Override
@@ -362,9 +352,9 @@ public final class DisseminationWorld {
                 inFlight.add(List.of(to, piece.batch(), piece.index()));
             }
             int bytes = packet.wireBytes();
-            freeMicros = Math.max(freeMicros, now) + (long) (bytes / uplinkBytesPerMicro);
+            freeMicros = Math.max(freeMicros, clock.now()) + (long) (bytes / uplinkBytesPerMicro);
             queued[to] += bytes;
-            at(freeMicros - now, () -> {
+            at(freeMicros - clock.now(), () -> {
                 queued[to] -= bytes;
                 int copies = random.nextDouble() < loss ? 0 : jitterMicros > 0 && random.nextInt(50) == 0 ? 2 : 1;
                 for (int copy = 0; alive && copy < copies; copy++) {
@@ -394,7 +384,7 @@ public final class DisseminationWorld {
             account(batch.source(), batch.incarnation(), batch.first(), batch.end())
                     .delivered
                     .set((int) batch.first(), (int) batch.end());
-            deliveredMicros = now;
+            deliveredMicros = clock.now();
             assertTrue(disseminator.storedBytes() <= limits.totalBytes() + DisseminationLimits.charge(Batch.MAX_BYTES));
         }
 

@@ -134,7 +134,7 @@ class DisseminatorTest {
         DisseminationWorld world = world("tree");
         Arrays.stream(world.neighbours(0)).skip(1).forEach(peer -> world.members[peer].uplinkBytesPerMicro = 0.05);
         publish(world, 0, messages, bytes, intervalMicros);
-        long published = world.now;
+        long published = world.now();
         world.run(120 * SECOND);
         assertEquals(0, world.missed("slow"));
         long last = Arrays.stream(world.members)
@@ -197,7 +197,7 @@ class DisseminatorTest {
     @Test
     void theLastMessagesOfASourcePrecedeThoseOfItsNextIncarnation() {
         DisseminationWorld world = world("tree");
-        StreamId earlier = new StreamId(0, world.now);
+        StreamId earlier = new StreamId(0, world.now());
         world.sides[7] = 1;
         publish(world, 0, 3, 100, SECOND);
         world.restart(0);
@@ -220,9 +220,9 @@ class DisseminatorTest {
         DisseminationWorld world = new DisseminationWorld(10, "tree", limits, 1);
         Member stalled = world.members[world.neighbours(0)[0]];
         stalled.stalled = true;
-        long start = world.now;
+        long start = world.now();
         publish(world, 0, 120, 10_000 - DisseminationLimits.CHUNK_OVERHEAD, 1_000);
-        assertEquals(10, (double) (world.now - start) / SECOND, 0.1);
+        assertEquals(10, (double) (world.now() - start) / SECOND, 0.1);
         world.run(3 * SECOND);
         for (Member member : world.members) {
             assertEquals(member == stalled ? 0 : 120, member.of(0).delivered.cardinality());
@@ -243,11 +243,11 @@ class DisseminatorTest {
     void aSourceThatIgnoresItsRateIsThrottled() {
         DisseminationWorld world =
                 new DisseminationWorld(3, "flood", new DisseminationLimits(60 * SECOND, 100_000, 100_000, 10_000), 1);
-        world.published.put(new StreamId(9, 1), Collections.nCopies(1_000, world.now));
+        world.published.put(new StreamId(9, 1), Collections.nCopies(1_000, world.now()));
         Disseminator disseminator = world.members[0].disseminator;
         for (int number = 0; number < 1_000; number++) {
-            Batch batch =
-                    new Batch(9, 1, number, 1, 1_000 - DisseminationLimits.CHUNK_OVERHEAD, world.now, world.now, null);
+            Batch batch = new Batch(
+                    9, 1, number, 1, 1_000 - DisseminationLimits.CHUNK_OVERHEAD, world.now(), world.now(), null);
             disseminator.receive(1, new Packet.Piece(batch, 0, 0, false, number * 1_000L));
         }
         assertEquals(100, disseminator.counts().delivered());
@@ -259,11 +259,11 @@ class DisseminatorTest {
         DisseminationWorld world =
                 new DisseminationWorld(2, "flood", new DisseminationLimits(60 * SECOND, 100_000, 100_000, 1 << 20), 1);
         publish(world, 1, 1, 50_000, SECOND);
-        world.published.put(new StreamId(8, 1), List.of(world.now));
+        world.published.put(new StreamId(8, 1), List.of(world.now()));
         world.members[0].disseminator.receive(
-                1, new Packet.Piece(new Batch(8, 1, 0, 1, 1, world.now, 0, null), 0, 0, false, 0L));
-        world.published.put(new StreamId(9, 1), List.of(world.now));
-        Batch batch = new Batch(9, 1, 0, 1, 51_000, world.now, 0, null);
+                1, new Packet.Piece(new Batch(8, 1, 0, 1, 1, world.now(), 0, null), 0, 0, false, 0L));
+        world.published.put(new StreamId(9, 1), List.of(world.now()));
+        Batch batch = new Batch(9, 1, 0, 1, 51_000, world.now(), 0, null);
         Disseminator disseminator = world.members[0].disseminator;
         for (int index = 0; index < batch.chunks(); index++) {
             disseminator.receive(1, new Packet.Piece(batch, index, 0, false, (long) index));
@@ -289,7 +289,7 @@ class DisseminatorTest {
     void neitherAStalledNeighbourNorInventedIncarnationsKeepMemory() {
         DisseminationWorld world = new DisseminationWorld(3, "flood", DisseminationLimits.DEFAULT, 1);
         world.members[2].stalled = true;
-        world.published.put(new StreamId(9, 1), List.of(world.now, world.now));
+        world.published.put(new StreamId(9, 1), List.of(world.now(), world.now()));
         WeakReference<Object> released = receiveSealed(world, 0);
         receiveSealed(world, 1);
         world.run(70 * SECOND);
@@ -305,7 +305,7 @@ class DisseminatorTest {
 
     private static WeakReference<Object> receiveSealed(DisseminationWorld world, long number) {
         Object seal = new Object();
-        Batch batch = new Batch(9, 1, number, 1, 100, world.now, world.now, seal);
+        Batch batch = new Batch(9, 1, number, 1, 100, world.now(), world.now(), seal);
         world.members[0].disseminator.receive(1, new Packet.Piece(batch, 0, 0, false, number * 1_000));
         return new WeakReference<>(seal);
     }
@@ -321,7 +321,7 @@ class DisseminatorTest {
     void falseNoticesAndAgesCauseNoGapAndNoLoss() {
         DisseminationWorld world = world("tree");
         int liar = world.neighbours(5)[1];
-        long incarnation = world.now;
+        long incarnation = world.now();
         world.members[liar].withholds = true;
         world.sides[5] = 1;
         publish(world, 0, 2, 100, SECOND);

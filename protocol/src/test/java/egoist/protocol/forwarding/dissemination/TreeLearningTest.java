@@ -19,7 +19,7 @@ class TreeLearningTest {
 
     /** Publishes a message, and returns the time until all peers have it. */
     private long spread() {
-        long start = world.now;
+        long start = world.now();
         Arrays.stream(world.members).forEach(member -> member.sentPieces = 0);
         assertTrue(world.publish(0, 1, BYTES));
         world.run(4 * SECOND);
