@@ -224,13 +224,18 @@ final class Documents {
         OverlaySnapshot snapshot = snapshot();
         ObjectNode document = document().put("unit", unit());
         ArrayNode neighbors = document.putArray("neighbors");
+        Map<String, Long> measured = view.hasPartialView()
+                ? view.members().stream().collect(Collectors.toMap(Member::id, Member::cost, (first, second) -> first))
+                : Map.of();
         for (Link link : view.links()) {
             ObjectNode neighbor =
                     name(neighbors.addObject(), snapshot, link.peer()).put("direction", link.out() ? "out" : "in");
             if (link.out()) {
                 neighbor.put("donated", link.donated());
             }
-            long cost = link.out() ? link.cost() : incomingCost(snapshot, link.peer());
+            long cost = link.out()
+                    ? link.cost()
+                    : incomingCost(snapshot, link.peer(), measured.getOrDefault(link.peer(), -1L));
             if (cost >= 0) {
                 neighbor.put("cost", cost);
             }
@@ -243,16 +248,13 @@ final class Documents {
      * Returns the cost that the map shows for another member's link to this node, or -1. With a partial view, this node's own
      * measurement of the delay serves until it has asked that member.
      */
-    private long incomingCost(OverlaySnapshot snapshot, String member) {
+    private long incomingCost(OverlaySnapshot snapshot, String member, long measured) {
         int from = snapshot.position(member);
         int self = snapshot.position(view.status().id());
         LongStream stated = from < 0
                 ? LongStream.empty()
                 : snapshot.links(from).stream().filter(arc -> arc.to() == self).mapToLong(OverlaySnapshot.Arc::cost);
-        LongStream measured = view.members().stream()
-                .filter(one -> view.hasPartialView() && one.id().equals(member))
-                .mapToLong(Member::cost);
-        return LongStream.concat(stated, measured).findFirst().orElse(-1);
+        return stated.findFirst().orElse(measured);
     }
 
     /** Adds the operator's exclusion or bias for links to a node, if there is one. */
