@@ -135,8 +135,8 @@ final class PublishedProfiles {
                                         + "unless the scenario sets `links: pull`, with which a peer opens k links. "
                                         + "The original adds the points for first headers and for first block bodies, and lets the newer of two peers with "
                                         + "equal scores stay. The model counts first arrivals and breaks ties at random. It draws new neighbours uniformly,"
-                                        + " without warm or cold peers, local roots or ledger peers drawn by stake. In mode protocol, and in mode game with few peers, "
-                                        + "each decision draws its own blocks on the current links. In mode game with many peers, all peers score the same blocks, "
+                                        + " without warm or cold peers, local roots or ledger peers drawn by stake. In mode protocol, "
+                                        + "each decision draws its own blocks on the current links. In mode game, all peers score the same blocks, "
                                         + "flooded at the start of the epoch.")
                         .style(30)
                         .decision(Decision.SAMPLED),
