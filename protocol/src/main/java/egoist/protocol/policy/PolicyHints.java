@@ -46,6 +46,11 @@ public interface PolicyHints {
         return true;
     }
 
+    /** Returns the most bytes that the policy remembers of one link after some epochs, for estimates of memory. */
+    default int bytesPerLink(int epochs) {
+        return 0;
+    }
+
     /**
      * Returns whether the policy looks up its few candidates in a structure that all peers share, such as Chord's ring.
      * A large simulation then need not prepare the link costs to all members for it.

@@ -241,6 +241,11 @@ public final class Perigee implements PolicyHooks, PolicyHints {
     }
 
     @Override
+    public int bytesPerLink(int epochs) {
+        return score == Score.UCB ? Long.BYTES * (int) Math.min(HISTORY, (long) epochs * blocks) : 0;
+    }
+
+    @Override
     public boolean remembers() {
         return score == Score.UCB;
     }

@@ -215,6 +215,11 @@ public interface PolicyDecorator extends PolicyHooks, PolicyHints, Decision.Make
     }
 
     @Override
+    default int bytesPerLink(int epochs) {
+        return PolicyHints.of(policy()).bytesPerLink(epochs);
+    }
+
+    @Override
     default boolean weighted() {
         return PolicyHints.of(policy()).weighted();
     }

@@ -350,7 +350,6 @@ final class LargeGameModel {
         boolean compact = honest && parts.stream().allMatch(part -> part.constant && !part.joins);
         double own = vectors + (compact ? 0 : SLOT_BYTES * (widest - links)) + (searches ? SEARCH_BYTES_PER_PEER : 0);
         double costs = (double) Double.BYTES * game.measureEpochs();
-        double floods = (double) Integer.BYTES * blocks();
-        return (long) (FIXED_BYTES + peers * (PEER_BYTES + LINK_BYTES * links + own + costs + floods));
+        return (long) (FIXED_BYTES + peers * (PEER_BYTES + LINK_BYTES * links + own + costs));
     }
 }

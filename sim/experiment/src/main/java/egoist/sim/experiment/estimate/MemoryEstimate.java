@@ -1,9 +1,15 @@
 package egoist.sim.experiment.estimate;
 
 import egoist.protocol.metric.Metric;
+import egoist.protocol.policy.PolicyHints;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.runtime.DeclaredPolicy;
+import egoist.protocol.policy.runtime.PolicyInputs;
 import egoist.sim.data.FileSummary;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Simulation;
+import egoist.sim.group.Group;
+import egoist.sim.group.GroupShare;
 import egoist.sim.measure.CostTable;
 import egoist.sim.network.NetworkInstance;
 import egoist.sim.network.TrueCosts;
@@ -114,6 +120,21 @@ public record MemoryEstimate(long bytes, String biggest) {
         return (long) (GAME_BYTES + wirings + samples + (complete ? (double) TABLE_BYTES_PER_PAIR * peers * peers : 0));
     }
 
+    /** Returns the heap for the blocks that the peers of a game score, and for the arrivals that they remember. */
+    private static long scoringBytes(Scenario scenario, Simulation simulation) {
+        Scenario.Chosen<WiringPolicy> choice = scenario.policies().get(simulation.policy());
+        Group.Policy usual = new Group.Policy(choice.selection(), choice.made());
+        int blocks = 0;
+        double remembered = 0;
+        for (GroupShare group : GroupShare.of(scenario.groups(), usual, simulation.peers(), simulation.degree())) {
+            WiringPolicy policy = group.policy().made();
+            blocks = Math.max(blocks, PolicyInputs.blocks(policy, DeclaredPolicy.ANY_DEGREE));
+            int perLink = PolicyHints.of(policy).bytesPerLink(scenario.game().epochs());
+            remembered += group.share() * policy.degree(group.degree(), simulation.peers()) * perLink;
+        }
+        return (long) (simulation.peers() * ((double) Integer.BYTES * blocks + remembered));
+    }
+
     /** Formats a number of bytes in whole MiB, rounded up. */
     public static String mebibytes(long bytes) {
         return (long) Math.ceil(bytes / MIB) + " MiB";
@@ -186,6 +207,7 @@ public record MemoryEstimate(long bytes, String biggest) {
             largest.merge(
                     size,
                     MessageModel.bytes(grid, simulation)
+                            + scoringBytes(scenario, simulation)
                             + (scenario.largeGame(simulation.peers())
                                     ? new LargeGameModel(grid, simulation).bytes()
                                     : gameBytes(

@@ -1,7 +1,9 @@
 package egoist.sim.experiment.estimate;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.HeapOfRun;
 import egoist.sim.experiment.Simulation;
 import egoist.sim.scenario.Scenario;
@@ -55,7 +57,13 @@ class MemoryEstimateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1000, 5, k-closest", "1500, 2, k-random", "600, 5, full-mesh", "300, 8, best-response"})
+    @CsvSource({
+        "1000, 5, k-closest",
+        "1500, 2, k-random",
+        "600, 5, full-mesh",
+        "300, 8, best-response",
+        "1000, 20, perigee-ucb"
+    })
     @Tag("live")
     void isWithinAFactorOfTwoForAGame(int peers, int links, String policy) throws IOException, InterruptedException {
         compare(peers, links, policy, "mode: game", "game: {epochs: 20}");
@@ -72,6 +80,25 @@ class MemoryEstimateTest {
                         Scenarios.grid(scenario), Scenarios.grid(scenario).simulations(), 2)
                 .biggest();
         assertTrue(biggest.startsWith("2 simulations at once"), biggest);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "perigee-vanilla | perigee-ucb | 457", // 20 links of each peer remember 2,000 arrivals of eight bytes
+                "{policy: cardano, blocks: 1} | {policy: cardano, blocks: 10000} | 57"
+            })
+    void includesTheScoredBlocks(String light, String heavy, long mebibytes) throws IOException {
+        assertEquals(mebibytes, (gameBytes(heavy) - gameBytes(light)) >> 20);
+    }
+
+    private long gameBytes(String policy) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("s.yaml"), "{peers: 1500, k: 40, seeds: 1, policies: [" + policy + "]}");
+        Grid grid = Scenarios.grid(
+                Scenarios.read(new ScenarioReader(), file, List.of()).orThrow());
+        return MemoryEstimate.of(grid, grid.simulations(), 1).bytes();
     }
 
     private void compare(int peers, int links, String policy, String... lines)
