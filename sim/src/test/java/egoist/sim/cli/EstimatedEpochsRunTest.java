@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs games of just over 1,000 peers, which estimate their early epochs. */
 @Tag("slow")
@@ -63,6 +64,27 @@ class EstimatedEpochsRunTest {
         assertEquals(1, fast.split("gave\\s+it", -1).length - 1, fast);
         assertEquals(5, exact.split("gave\\s+it", -1).length - 1, exact);
         assertTrue(fast.contains("game.exact-up-to=1001") && !exact.contains("game.exact-up-to"), fast);
+    }
+
+    /** Loads have outliers, and missing paths cost a penalty that grows with the most expensive link. */
+    @ParameterizedTest
+    @ValueSource(strings = {"metric=load", "misbehaviour={share: 0.3, relay: false}"})
+    void aSampleGivesAboutTheExactCost(String setting) throws IOException {
+        for (int seed = 0; seed < 3; seed++) {
+            double[] costs = new double[2];
+            for (int exact = 0; exact < 2; exact++) {
+                String out = seed + "-" + exact;
+                run(
+                        out,
+                        setting,
+                        "peers=210",
+                        "policies=x-bot",
+                        "seed=" + seed,
+                        "game.exact-up-to=" + (100 + 200 * exact));
+                costs[exact] = Double.parseDouble(column(out, "cost_mean").get(3));
+            }
+            assertEquals(1, costs[0] / costs[1], 0.05, "seed " + seed);
+        }
     }
 
     /** Returns ~ for each estimated row, and = for each exact one. */

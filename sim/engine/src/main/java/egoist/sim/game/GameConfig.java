@@ -58,7 +58,7 @@ public record GameConfig(
     /** A game that plays until it has settled has this many epochs after its warm-up at least, and by default in it. */
     private static final int SETTLING_EPOCHS = 4;
 
-    private static final int EXACT_UP_TO = 5_000;
+    public static final int EXACT_UP_TO = 5_000;
     private static final int SOURCES = 100;
 
     /** The value of {@code start} with which every peer begins the game with k random links. */

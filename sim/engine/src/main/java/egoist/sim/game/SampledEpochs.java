@@ -119,6 +119,10 @@ final class SampledEpochs {
         for (int peer : extra) {
             costs.perMember()[peer] = further.perMember()[peer];
         }
+        double shortfall = network.shortfall(all, nowMicros);
+        if (shortfall != 0) {
+            costs = scaled(costs, costs.perMember(), ratio(costs.pathMean() + shortfall, costs.pathMean()), 1);
+        }
         if (!scaled && !rescale(earlier, costs, count -> rough(overlay, searches, count))) {
             return null;
         }

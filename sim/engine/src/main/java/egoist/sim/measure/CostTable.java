@@ -4,7 +4,9 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.sim.network.LinkCosts;
 import egoist.sim.network.Proximity;
 import egoist.sim.network.ReversedCosts;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +27,18 @@ public final class CostTable {
     private final LinkCosts network;
     private final PathAlgebra algebra;
     private final boolean complete;
+    private final boolean bySender;
     private final AtomicReferenceArray<int[]> rows;
     private @Nullable Remoteness remoteness;
     private @Nullable Proximity proximity;
 
     public CostTable(LinkCosts network, PathAlgebra algebra) {
+        this(network, algebra, false);
+    }
+
+    /** @param bySender whether all links of a peer cost the same, as with the metric {@code load} */
+    public CostTable(LinkCosts network, PathAlgebra algebra, boolean bySender) {
+        this.bySender = bySender;
         this.network = network;
         this.algebra = algebra;
         this.complete = network.isComplete();
@@ -142,6 +151,20 @@ public final class CostTable {
     /** Like {@link #sources(int)}, but draws only among the given peers, whose ids are ascending. */
     public Sources sources(int count, int[] present) {
         return remoteness().among(present).sample(count);
+    }
+
+    /**
+     * Returns what must be added to the mean cost of the paths from some sources, because their first links cost less than
+     * those of all peers. That is known only if a link's cost depends on its sender alone, and is 0 otherwise. Loads have so
+     * heavy a tail that no sample represents them.
+     */
+    public double shortfall(int[] sources, long atMicros) {
+        if (!bySender) {
+            return 0;
+        }
+        IntUnaryOperator own = peer -> cost(peer, (peer + 1) % peers(), atMicros);
+        return IntStream.range(0, peers()).map(own).average().orElse(0)
+                - Arrays.stream(sources).map(own).average().orElse(0);
     }
 
     private synchronized Remoteness remoteness() {

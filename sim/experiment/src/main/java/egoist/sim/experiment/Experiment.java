@@ -6,6 +6,7 @@ import egoist.sim.application.ApplicationContext;
 import egoist.sim.engine.ObservedPeers;
 import egoist.sim.engine.Setting;
 import egoist.sim.game.EpochSample;
+import egoist.sim.game.GameConfig;
 import egoist.sim.game.GameWatch;
 import egoist.sim.group.Membership;
 import egoist.sim.history.HistoryWriter;
@@ -323,6 +324,8 @@ public final class Experiment implements SimulationRunner {
     }
 
     static long usualPenalty(Scenario scenario, NetworkCache.Shared shared, Metric metric) {
-        return shared.penalty(metric, scenario.sampled(shared.network.peers()));
+        // Not by game.exact-up-to, because the same links must have the same penalty however their paths are measured.
+        boolean mayBeLarge = !scenario.simulated() || scenario.partialViews();
+        return shared.penalty(metric, mayBeLarge && shared.network.peers() > GameConfig.EXACT_UP_TO);
     }
 }

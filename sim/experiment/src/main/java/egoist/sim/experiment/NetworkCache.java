@@ -64,7 +64,11 @@ final class NetworkCache {
 
         synchronized CostTable costs(Metric metric) {
             return tables.computeIfAbsent(
-                    metric.name(), name -> new CostTable(ofLinks(TrueCosts.of(metric, network)), metric.algebra()));
+                    metric.name(),
+                    name -> new CostTable(
+                            ofLinks(TrueCosts.of(metric, network)),
+                            metric.algebra(),
+                            !pulls && metric.name().equals("load")));
         }
 
         /** Returns the costs of the links that peers choose, given those of sending data. */
