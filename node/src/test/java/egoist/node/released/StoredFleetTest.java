@@ -143,7 +143,8 @@ class StoredFleetTest {
                 "4888dc51",
                 "2b9d957b",
                 "13672442",
-                "70cac2f2"
+                "70cac2f2",
+                "a242e605"
             })
     void theStoreOfTheServerKeepsItsRetainedMessage(String commit) throws Exception {
         StoredNode.copy(commit, folder);
@@ -167,7 +168,8 @@ class StoredFleetTest {
         "4888dc51, policy: balanced-best-response, bounded-best-response",
         "2b9d957b, policy: balanced-best-response, bounded-best-response",
         "13672442, policy: balanced-best-response, bounded-best-response",
-        "70cac2f2, policy: balanced-best-response, bounded-best-response"
+        "70cac2f2, policy: balanced-best-response, bounded-best-response",
+        "a242e605, view: partial, close-random"
     })
     void aThirdMachineJoinsWithAnUnusedToken(String commit, String option, String currentPolicy) throws Exception {
         StoredNode.copy(commit, folder);
@@ -191,21 +193,23 @@ class StoredFleetTest {
 
     @ParameterizedTest
     @CsvSource({
-        "fac81e06, server",
-        "fac81e06, sensor",
-        "4888dc51, server",
-        "4888dc51, sensor",
-        "2b9d957b, server",
-        "2b9d957b, sensor",
-        "13672442, server",
-        "13672442, sensor",
-        "70cac2f2, server",
-        "70cac2f2, sensor"
+        "fac81e06, server, bounded-best-response",
+        "fac81e06, sensor, bounded-best-response",
+        "4888dc51, server, bounded-best-response",
+        "4888dc51, sensor, bounded-best-response",
+        "2b9d957b, server, bounded-best-response",
+        "2b9d957b, sensor, bounded-best-response",
+        "13672442, server, bounded-best-response",
+        "13672442, sensor, bounded-best-response",
+        "70cac2f2, server, bounded-best-response",
+        "70cac2f2, sensor, bounded-best-response",
+        "a242e605, server, close-random",
+        "a242e605, sensor, close-random"
     })
-    void aStoredDeploymentStillApplies(String commit, String machine) throws Exception {
+    void aStoredDeploymentStillApplies(String commit, String machine, String policy) throws Exception {
         StoredNode.copy(commit, folder);
         String shown = shownConfig(machine);
-        assertTrue(shown.contains("bounded-best-response"), shown);
+        assertTrue(shown.contains(policy), shown);
     }
 
     private String shownConfig(String machine) {

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Studies by 0.18 keep their means: one with partial views under churn, and one of {@code best-changes}. */
+/** Studies by 0.18 and 0.19 keep their means: with partial views under churn, and from given links. */
 @Tag("slow")
 class LastReleaseTest {
-    private static final Path SAMPLE = Path.of("src/test/resources/released/70cac2f2");
+    private static final Path SAMPLES = Path.of("src/test/resources/released");
 
     @TempDir
     private Path folder;
@@ -32,12 +32,12 @@ class LastReleaseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"plain", "start"})
-    void theFolderKeepsItsMeansAndGetsAReport(String study) throws IOException {
+    @CsvSource({"70cac2f2, plain, 3", "70cac2f2, start, 3", "a242e605, plain, 3", "a242e605, start, 4"})
+    void theFolderKeepsItsMeansAndGetsAReport(String commit, String study, int policies) throws IOException {
         String results =
-                StoredFilesTest.copy("70cac2f2/results-" + study, folder).toString();
-        List<String> then = means(Files.readString(SAMPLE.resolve(study + ".json")));
-        assertEquals(3, then.size());
+                StoredFilesTest.copy(commit + "/results-" + study, folder).toString();
+        List<String> then = means(Files.readString(SAMPLES.resolve(commit + "/" + study + ".json")));
+        assertEquals(policies, then.size());
         assertEquals(then, means(egoist("compare", results, "--format=json")));
         egoist("report", results);
         assertTrue(Files.readString(Path.of(results, "report.html")).contains("best-response"));
@@ -45,7 +45,8 @@ class LastReleaseTest {
 
     @Test
     void theStudyOfChangesIsRepeated() {
-        String verified = egoist("verify", SAMPLE.resolve("results-start").toString(), "--quiet");
+        String verified =
+                egoist("verify", SAMPLES.resolve("70cac2f2/results-start").toString(), "--quiet");
         assertTrue(verified.lines().anyMatch(line -> line.startsWith("same: ")), verified);
     }
 }
