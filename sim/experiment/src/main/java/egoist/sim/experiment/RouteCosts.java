@@ -39,6 +39,9 @@ final class RouteCosts {
                         instanceof LandmarkRule policy)
                 || scenario.metric(run.simulation().metric()).made().algebra() != PathAlgebra.ADDITIVE
                 || scenario.misbehaviour().happens()
+                || scenario.groups().all().stream()
+                        .anyMatch(group -> group.misbehaviour() != null
+                                && group.misbehaviour().happens())
                 || present.length < 2
                 || Double.isNaN(shortest)) {
             return List.of();

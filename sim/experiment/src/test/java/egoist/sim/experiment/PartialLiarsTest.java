@@ -24,6 +24,7 @@ import org.jgrapht.graph.DefaultDirectedWeightedGraph;
 import org.jgrapht.graph.DefaultWeightedEdge;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Misbehaviour among peers with partial views. */
@@ -86,6 +87,21 @@ class PartialLiarsTest {
         assertEquals(honest.figures(), lying.figures());
         assertFalse(
                 lying.measures().stream().anyMatch(each -> each.name().endsWith("-to-honest") && each.value() != 1));
+    }
+
+    /** Those routes would lead through peers that do not relay. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "seed=1 | true",
+                "misbehaviour={share: 0.2, relay: false} | false",
+                "groups.g={count: 9, misbehaviour: {relay: false}} | false"
+            })
+    void landmarkRoutesAreMeasuredOnlyAmongHonestPeers(String settings, boolean measured) {
+        SimulationResult run = simulation(settings).run();
+        assertEquals(
+                measured, run.measures().stream().anyMatch(each -> each.name().equals("landmark-routes")));
     }
 
     @ParameterizedTest
