@@ -174,7 +174,7 @@ public final class ScenarioCodes {
               mine: {names: [0-4, Tokyo]}
               remote: {places: [oceania, Lima], uplink-mbps: 10}
               others: {accepts-links: false}
-        'others' has the remaining peers. It can have settings, but none of those four keys.\
+        'others' has the remaining peers. It can have settings, but none of those five keys.\
         """);
 
     static final Code GROUPS_DO_NOT_FIT = new Code("E141", "groups that do not fit the network", """
