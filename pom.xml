@@ -72,6 +72,7 @@
     <!-- The phase test leaves the tests tagged "slow" to verify. A build that selects tests by tag or name runs both tiers in the phase test. -->
     <test.exclude.slow>slow</test.exclude.slow>
     <test.slow.phase>integration-test</test.slow.phase>
+    <test.slow.groups>slow</test.slow.groups><!-- .ci/run splits this tier by the tag "long" -->
     <test.excluded>${test.exclude.experiment},${test.exclude.live},${test.exclude.public-data},${test.exclude.scripts}</test.excluded>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile><!-- in target/surefire-reports; profiles that print figures turn it off -->
     <!-- Test classes run on threads of one JVM, because each JVM has to load and compile the code again. -->
@@ -928,7 +929,7 @@
                 <goal>test</goal>
               </goals>
               <configuration>
-                <groups>slow</groups>
+                <groups>${test.slow.groups}</groups>
                 <excludedGroups>${test.excluded}</excludedGroups>
               </configuration>
             </execution>

@@ -66,6 +66,7 @@ class BystanderTest {
 
     @Test
     @Tag("slow")
+    @Tag("long")
     void otherStreamsHarmNeitherTheBystandersNorTheNodes() throws Exception {
         run(Integer.getInteger("egoist.bystander.seed", 1), 1, false);
     }

@@ -20,6 +20,6 @@ class TestTagsTest {
         for (Path source : Modules.testSources()) {
             TAG.matcher(Files.readString(source)).results().forEach(tag -> used.add(tag.group(1)));
         }
-        assertEquals(Set.of("alone", "experiment", "live", "public-data", "results", "scripts", "slow"), used);
+        assertEquals(Set.of("alone", "experiment", "live", "long", "public-data", "results", "scripts", "slow"), used);
     }
 }

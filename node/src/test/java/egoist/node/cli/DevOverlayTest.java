@@ -38,6 +38,7 @@ class DevOverlayTest {
     private Path logs;
 
     @Test
+    @Tag("long")
     void deploymentsReachAllNodesAlsoAfterACrash() throws Exception {
         Path log = logs.resolve("dev.log");
         Process dev = process("dev", "--nodes=4", "--policy=k-random", "--api-port=0", "--for=900")
@@ -83,6 +84,7 @@ class DevOverlayTest {
     }
 
     @Test
+    @Tag("long")
     void commandsFindTheTokenOfATrialInItsFolder() throws Exception {
         List<Process> trials = new ArrayList<>();
         try {

@@ -115,6 +115,7 @@ class EnrolmentHistoryTest extends InvitingMachines {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void onlyARemovalOrAnotherMachineEndsAMembersAccess(int seed) throws Exception {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         inviteFor("garden");

@@ -64,6 +64,7 @@ class FirstOverlayGuideTest {
     }
 
     @Test
+    @Tag("long")
     void theFirstCommandsLeadToAMessageAndALoginAndTheOthersExist() throws Exception {
         follow(steps.subList(0, FIRST_LOGIN));
         Await.until(

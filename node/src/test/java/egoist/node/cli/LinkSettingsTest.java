@@ -22,7 +22,6 @@ import egoist.protocol.policy.WiringPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +71,9 @@ class LinkSettingsTest extends InvitingMachines {
         Files.createDirectories(directory.resolve("by-hand"));
         Files.writeString(file("by-hand"), setting + "\nsecurity.insecure: true\n");
         Files.createDirectories(directory.resolve("example"));
-        Files.writeString(file("example"), Files.readString(Path.of("packaging/node.yaml")).replace("\nmetric: delay", "\n" + setting));
+        Files.writeString(
+                file("example"),
+                Files.readString(Path.of("packaging/node.yaml")).replace("\nmetric: delay", "\n" + setting));
         invite("example", "--advertise=a.example");
         invite("flag", "--" + setting.replace(": ", "="));
         for (String machine : List.of("by-hand", "example", "flag")) {

@@ -160,6 +160,7 @@ class DeploymentTest extends RunningMachines {
     }
 
     @Test
+    @Tag("long")
     void aRefusedPolicyIsTriedOncePerReloadAndHoldsUpNothing() throws Exception {
         join("late", found());
         Path calls = directory.resolve("calls");

@@ -25,6 +25,7 @@ class PartialViewCommandsTest extends RunningMachines {
     }
 
     @Test
+    @Tag("long")
     void membersJoinAreExaminedAndAreRemoved() throws Exception {
         join("late", found("--view=partial", "--policy=bitcoin"));
         add("laptop", "--hidden=true");

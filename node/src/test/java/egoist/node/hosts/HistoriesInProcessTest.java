@@ -140,6 +140,7 @@ class HistoriesInProcessTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void everyMemberGetsItsRenewalTheOrdersAndTheMessages(int seed) throws Exception {
         history = new History(seed);
         history.members().forEach(member -> endpoints.add(Loopback.freeEndpoint()));

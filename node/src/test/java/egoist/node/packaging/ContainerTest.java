@@ -80,6 +80,7 @@ class ContainerTest {
         "start -c own.yaml, own.yaml, 'data-dir: ../../own', own",
         "start, node.yaml, '', etc/egoist/egoist-data"
     })
+    @Tag("long")
     void commandsAndTheHealthCheckFindTheNode(String command, String file, String setting, String data)
             throws Exception {
         Files.writeString(
@@ -117,6 +118,7 @@ class ContainerTest {
     @ParameterizedTest
     @CsvSource({"/sbin/docker-init, false", "bash, true"})
     @EnabledOnOs(OS.LINUX)
+    @Tag("long")
     void aNewNodeIsKnownToEndWithTheContainer(String parent, boolean keepsRunning) throws Exception {
         List<String> command =
                 new ArrayList<>(List.of("bash", "-c", "exec -a $0 bash -c '\"$@\"; exit' - \"$@\"", parent));

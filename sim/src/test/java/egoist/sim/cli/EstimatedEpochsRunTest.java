@@ -102,6 +102,7 @@ class EstimatedEpochsRunTest {
                 "misbehaviour={share: 0.1, cost-factor: 0.5}|~===",
                 "policies={policy: k-closest, ring: false}|=="
             })
+    @Tag("long")
     void onlyTheMarkedRowsDifferFromAnExactGame(String setting, String marks) throws IOException {
         assertEquals(run("exact", setting, EXACT).out(), run("fast", setting).out());
         assertEquals(marks, marks("fast"));

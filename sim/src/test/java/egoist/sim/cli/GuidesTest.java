@@ -98,6 +98,7 @@ class GuidesTest {
     }
 
     @Test
+    @Tag("long")
     void churnFaultsAndLiesPrintWhatIsShown() throws IOException {
         follow("churn.md", 3);
         run("egoist sim run attack.yaml --set seeds=1 --out results/attack", 0);

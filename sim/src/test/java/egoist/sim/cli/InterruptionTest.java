@@ -88,6 +88,7 @@ class InterruptionTest {
     }
 
     @Test
+    @Tag("long")
     void keepsWhatWasFinished() throws IOException, InterruptedException {
         Path out = folder.resolve("out");
         Process process = start(out);

@@ -43,6 +43,7 @@ class ShippedScenariosTest {
 
     @ParameterizedTest
     @MethodSource("scenarios")
+    @Tag("long")
     void runsTwiceToTheSameBytes(String scenario) throws IOException {
         Path first = run(scenario, 1);
         List<String> names = csvFiles(first);

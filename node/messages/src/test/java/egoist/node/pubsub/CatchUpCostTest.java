@@ -79,6 +79,7 @@ class CatchUpCostTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void eightyMembersPayNoMore(boolean far) throws IOException {
         aFirstMessageAndARestartCostAFewEntries(80, far, true, true);
     }

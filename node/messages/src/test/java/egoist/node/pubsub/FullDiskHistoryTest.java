@@ -319,6 +319,7 @@ class FullDiskHistoryTest extends StoreFixture {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void noHistoryRevivesAnything(int seed) {
         Random random = new Random(seed * 7919L);
         for (int step = 0; step < 60; step++) {

@@ -46,6 +46,7 @@ class FullStoreHistoryTest {
     private int overtaken;
 
     @Test
+    @Tag("long")
     void everyAcknowledgedMessageArrivesUnlessAnOperatorHasEndedItsConsumer() throws IOException {
         Integer only = Integer.getInteger("egoist.history.seed");
         int first = only == null ? 0 : only;

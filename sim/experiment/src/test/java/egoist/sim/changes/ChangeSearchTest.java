@@ -181,6 +181,7 @@ class ChangeSearchTest {
     @ParameterizedTest
     @MethodSource("hubsAndIslands")
     @Tag("slow")
+    @Tag("long")
     void tenChangesReachTheGainOfThePlainSearch(int peers, boolean bothWays, int islands, boolean moves) {
         Supplier<PlainChanges> network = () -> new PlainChanges(peers, bothWays, islands, 0.1, peers + islands);
         assertEquals(1, shareOfPlainGain(network, moves, true), 1e-9);
@@ -192,6 +193,7 @@ class ChangeSearchTest {
     @ParameterizedTest
     @CsvSource({"true, 1", "false, 2"})
     @Tag("slow")
+    @Tag("long")
     void selfishProposalsSufficeAmongHundredsOfPeers(boolean bothWays, int islands) {
         double[] savings = new double[2];
         long[] pairs = new long[2];

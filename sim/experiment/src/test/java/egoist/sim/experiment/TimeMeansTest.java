@@ -185,6 +185,7 @@ class TimeMeansTest {
     @ParameterizedTest
     @MethodSource("variants")
     @Tag("slow")
+    @Tag("long")
     void theMeansAreThoseOfTenSamplesEachSecond(String variant) {
         SimulationResult run = run(CHURN, variant);
         List<EpochSample> dense =

@@ -111,6 +111,7 @@ class ResultOperationsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void everyOperationKeepsFinishedSimulationsAndLeavesNoStaleFile(Kind given) throws Exception {
         kind = given;
         folder = Files.createDirectory(root.resolve("study"));

@@ -326,6 +326,7 @@ class EverySettingTest {
 
     @ParameterizedTest
     @EnumSource(Mode.class)
+    @Tag("long")
     void everyKeyTakesEffectOrIsReported(Mode mode) {
         List<String> faults = new ArrayList<>();
         List<Leaf> leaves = leaves();

@@ -165,6 +165,7 @@ class NewcomersGuessesTest {
 
     /** A value within its range can be wrong only together with another setting, which here has its default. */
     @Test
+    @Tag("long")
     void anErrorThatADefaultCausesNamesItsKey() {
         List<String> unnamed = new ArrayList<>();
         int errors = 0;

@@ -44,6 +44,7 @@ class WhatIfOnNodesTest extends WhatIfRuns {
         "6, true, 3",
         "8, true, 3"
     })
+    @Tag("long")
     void everyPolicyThatCanBeRecommendedKeepsItsPromise(int k, boolean bothWays, int policies) throws IOException {
         whatIf(overlay(10, bothWays ? k / 2 : k, bothWays), "--set=seeds=4");
         List<JsonNode> deployable = ResultFolder.open(folder.resolve("out"))

@@ -93,6 +93,7 @@ class ChartDescriptionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"grid", "messages", "groups"})
+    @Tag("long")
     void chartsWithDifferentDataShareNoTitleAndNoFileName(String study) {
         open(study, "");
         List<String> controls =

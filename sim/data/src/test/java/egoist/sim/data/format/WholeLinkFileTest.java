@@ -112,6 +112,7 @@ public class WholeLinkFileTest {
 
     @Test
     @Tag("slow")
+    @Tag("long")
     void moreOverlaysAndThousandsOfRows() throws IOException {
         for (int seed = 1_000; seed < 1_040; seed++) {
             check(seed, 5 + seed % 40);
