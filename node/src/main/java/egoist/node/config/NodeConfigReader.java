@@ -121,15 +121,35 @@ public final class NodeConfigReader {
 
     /** Returns whether the log is JSON. The errors of other settings and the output of programs need that format too. */
     public boolean logsJson(@Nullable Path file, List<GivenSetting> flags) {
-        Predicate<String> wanted = List.of("log", "log.format")::contains;
+        Section root = part(List.of("log", "log.format")::contains, file, flags);
+        return root != null && root.section("log").parameters().choice("format").equals("json");
+    }
+
+    /** Returns the name of the default for the key of the policy or the forwarding rule, which depends on the view, the metric and k. */
+    public String fittedDefault(String key, @Nullable Path file, List<GivenSetting> flags) {
+        Section root =
+                part(List.of("k", "metric", "metric.metric", "protocol", NodeFormat.VIEW)::contains, file, flags);
+        Section section = root == null ? reader.readGiven(List.of()).orThrow() : root;
+        int dot = key.indexOf('.');
+        return (dot < 0 ? section : section.section(key.substring(0, dot)))
+                .selection(key.substring(dot + 1))
+                .name();
+    }
+
+    /** Returns the configuration with only the wanted settings, or null if they have errors. */
+    private @Nullable Section part(Predicate<String> wanted, @Nullable Path file, List<GivenSetting> flags) {
         List<GivenSetting> given =
                 flags.stream().filter(flag -> wanted.test(key(flag))).toList();
         // A pipe can be read only once.
-        Checked<Section> read = file != null && Files.isRegularFile(file)
-                ? readOnly(wanted, file, given)
-                : reader.readGiven(overrides(given, wanted));
-        Section root = read.value();
-        return root != null && root.section("log").parameters().choice("format").equals("json");
+        if (file != null && Files.isRegularFile(file)) {
+            Checked<Section> read = readOnly(wanted, file, given);
+            boolean hasNone =
+                    read.problems().stream().anyMatch(problem -> problem.code().equals(ConfigCodes.EMPTY));
+            if (!hasNone) {
+                return read.value();
+            }
+        }
+        return reader.readGiven(overrides(given, wanted)).value();
     }
 
     /** Returns the key of a setting from the command line. For {@code --set KEY=VALUE}, the key is part of the text. */

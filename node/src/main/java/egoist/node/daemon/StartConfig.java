@@ -8,7 +8,6 @@ import egoist.config.Problem;
 import egoist.node.config.ConfigSource;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
-import egoist.node.config.NodeFormat;
 import egoist.node.doctor.SecurityNotes;
 import egoist.node.view.NodeProblem;
 import java.nio.file.Path;
@@ -53,11 +52,7 @@ public record StartConfig(Checked<NodeConfig> checked, List<NodeProblem> problem
                         error.path() + " " + text,
                         error.path().startsWith("security")));
             } else {
-                String standIn = NodeFormat.settings().stream()
-                        .filter(setting -> setting.path().equals(key))
-                        .findAny()
-                        .orElseThrow()
-                        .defaultValue();
+                String standIn = reader.fittedDefault(key, file, given);
                 settings.add(GivenSetting.flag("stand-in", key, standIn));
                 problems.add(NodeProblem.warning(
                         NodeProblem.Cause.POLICY, key + " is " + standIn + " until its program loads: " + text));

@@ -299,5 +299,7 @@ class NodeConfigReaderTest {
         assertFalse(reader.logsJson(file, GivenSetting.sets(List.of("log.format=text"))));
         assertTrue(reader.logsJson(null, GivenSetting.sets(List.of("log.format=json"))));
         assertTrue(new NodeConfigReader(Map.of("EGOIST_LOG_FORMAT", "json")).logsJson(null, List.of()));
+        Files.writeString(file, "name: silent-about-its-log");
+        assertTrue(reader.logsJson(file, GivenSetting.sets(List.of("log.format=json"))));
     }
 }

@@ -49,6 +49,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -238,12 +240,20 @@ class NodeSupervisorTest {
         assertThrows(IOException.class, () -> occupy(listen));
     }
 
+    @ParameterizedTest
+    @CsvSource({"k=2, best-response", "metric=load, best-response", "protocol.view=partial, bounded-best-response"})
+    void thePolicyThatStandsInSuitsTheOtherSettings(String setting, String policy) throws Exception {
+        writeKey();
+        start("n1", "policy=Late.java", "messages.forwarding=never.py", setting);
+        assertEquals(policy, status().path("policy").asString());
+    }
+
     @Test
     void theDefaultPolicyStandsInAndRulesCanStillBeReloaded() throws Exception {
         writeKey();
         NodeSupervisor node = start("n1", "policy=Late.java", "messages.forwarding=never.py");
         assertEquals(List.of("policy", "policy"), causes());
-        assertEquals("best-response", status().path("policy").asString());
+        assertEquals("balanced-best-response", status().path("policy").asString());
         Files.writeString(directory.resolve("n1.yaml"), "expose: 22 to n9\n", StandardOpenOption.APPEND);
         node.reload();
         assertTrue(settings().contains("22 to n9"));

@@ -23,7 +23,7 @@ public final class ConfigCodes {
         may be compressed, binary, or saved in a legacy code page. Save it as UTF-8.\
         """);
 
-    static final Code EMPTY = new Code("E004", "the file is empty", """
+    public static final Code EMPTY = new Code("E004", "the file is empty", """
         The file contains no settings, at most comments. If another program generates it, check that the program has
         run. To start a new configuration, use 'init', which writes a commented file of defaults.\
         """);
