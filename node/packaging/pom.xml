@@ -293,6 +293,10 @@
                 <excludes>
                   <exclude>@java.lang.Deprecated</exclude>
                   <exclude>@egoist.protocol.annotation.Internal</exclude>
+                  <!-- The release did not support this type. These members still exist, but are now marked as internal. -->
+                  <exclude>egoist.protocol.policy.Surroundings#onDemand(java.util.function.Supplier)</exclude>
+                  <exclude>egoist.protocol.policy.Surroundings$Given</exclude>
+                  <exclude>egoist.protocol.policy.Surroundings$Derived</exclude>
                   <!-- Removed since the release; protocol/docs/compatibility.md has the upgrade step. -->
                   <exclude>egoist.protocol.policy.WiringProblem#WiringProblem(int,int,egoist.protocol.metric.PathAlgebra,egoist.protocol.overlay.Overlay,int[],int[],int[],int[],egoist.protocol.overlay.Wiring,long)</exclude>
                   <exclude>egoist.protocol.policy.WiringProblem#WiringProblem(int,int,egoist.protocol.metric.PathAlgebra,egoist.protocol.overlay.Overlay,int[],int[],int[],int[],egoist.protocol.overlay.Wiring,long,egoist.protocol.policy.Memory)</exclude>
